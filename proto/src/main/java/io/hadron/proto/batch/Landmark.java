@@ -34,6 +34,7 @@ public record Landmark(short type, long number, long cleanEnd) {
         if (value.remaining() != BYTES
                 || batch.lastOffsetDelta() != 0
                 || value.getLong(0) < least
+                || value.getLong(0) > CopiedBatches.LAST_OFFSET
                 || value.getLong(Long.BYTES) < 0) {
             throw new BatchFormatException(
                     BatchProblem.RECORD_CORRUPT,

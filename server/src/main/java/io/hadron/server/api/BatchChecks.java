@@ -39,6 +39,7 @@ final class BatchChecks {
 
     private static final int LEAST_UNCOMPRESSED = 16 << 20;
     private static final int MAX_RECORDS = 1_000_000;
+    private static final int MOST_COPIED_HEADERS = 10 * BatchLimits.MOST_HEADERS;
 
     /** First id of the broker's own producers, which partitions never forget. */
     private static final long FIRST_INTERNAL_PRODUCER = 1L << 62;
@@ -117,7 +118,7 @@ final class BatchChecks {
     void checkCopied(ByteBuffer bytes) throws RequestFailure {
         Tools own = tools.get();
         if (own.copies == null) {
-            own.copies = new BatchValidator(own.codec, limits(node.recordBytes()), BatchOrigin.LOG);
+            own.copies = new BatchValidator(own.codec, limitsOfCopies(), BatchOrigin.LOG);
         }
         switch (own.copies.validateAll(bytes, 0)) {
             case BatchOutcome.Invalid invalid ->
@@ -216,6 +217,17 @@ final class BatchChecks {
                 Math.max(batchBytes, LEAST_UNCOMPRESSED),
                 MAX_RECORDS,
                 BatchLimits.MOST_HEADERS);
+    }
+
+    /** A node adds headers to dead letters and outputs, and limits only the size of their batch. */
+    private BatchLimits limitsOfCopies() {
+        BatchLimits usual = limits(node.recordBytes());
+        return new BatchLimits(
+                usual.maxBatchBytes(),
+                usual.maxBatchBytes(),
+                usual.maxUncompressedBytes(),
+                MAX_RECORDS,
+                MOST_COPIED_HEADERS);
     }
 
     private static BatchInfo info(BatchSummary batch, boolean transactional) throws RequestFailure {

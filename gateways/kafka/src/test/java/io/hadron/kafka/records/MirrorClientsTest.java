@@ -29,12 +29,14 @@ import io.hadron.kafka.fixture.TestCluster;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchLimits;
 import io.hadron.proto.batch.BatchThinner;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.ControlBatch;
 import io.hadron.proto.batch.CopiedBatches;
+import io.hadron.proto.batch.Landmark;
 import io.hadron.proto.batch.ProducerStamp;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -267,6 +269,27 @@ class MirrorClientsTest {
     }
 
     @Test
+    void aDeadLetterMayHaveMoreHeadersThanAClientsRecord() {
+        Event full = Event.record("k", "v");
+        for (int i = 0; i < BatchLimits.MOST_HEADERS; i++) {
+            full = full.header("h" + i, "v");
+        }
+        try (RawTopic source = RawTopic.create(cluster, "");
+                RawTopic letters = RawTopic.create(cluster, "");
+                RawTopic mirror = RawTopic.create(cluster, MIRROR);
+                var publisher = client.publisher(source.name());
+                Consumer member = member(source, ", deadLetter: " + letters.name())) {
+            publisher.publish(full);
+            Objects.requireNonNull(member.poll(PATIENCE)).reject("no");
+            until(() -> offsets(letters, StartAt.first()).records() == 1);
+
+            copy(letters, mirror);
+
+            assertThat(offsets(mirror, StartAt.first()).records()).isOne();
+        }
+    }
+
+    @Test
     void writersAreRefusedUntilThePromotion() {
         Event event = Event.record("k", "v");
         try (RawTopic mirror = RawTopic.create(cluster, MIRROR);
@@ -292,6 +315,14 @@ class MirrorClientsTest {
             assertError(mirror.deleteBefore(0).errorCode(), Errors.INVALID_TOPIC_EXCEPTION);
             assertImportFails(mirror, ControlBatch.termStart(7, 0), ErrorCode.INVALID_BATCH);
             assertImportFails(mirror, ByteBuffer.allocate(70), ErrorCode.INVALID_BATCH);
+            assertImportFails(
+                    mirror,
+                    new Landmark(ControlBatch.LOST, Long.MAX_VALUE, 0).at(0, 0),
+                    ErrorCode.INVALID_BATCH);
+            assertImportFails(
+                    mirror,
+                    ControlBatch.of(ControlBatch.COPIED_START, new byte[3], 0),
+                    ErrorCode.INVALID_BATCH);
             assertThat(importer(mirror).end().join()).isZero();
 
             promote(mirror);
