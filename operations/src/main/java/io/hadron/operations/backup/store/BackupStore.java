@@ -10,6 +10,9 @@ import java.util.List;
  * threads may use a store. The message of each exception names the file and the cause.
  */
 public interface BackupStore extends AutoCloseable {
+    /** A longer listing would not fit into a heap of 256 MiB beside the work. */
+    int MAX_FILES = 500_000;
+
     /** A complete file, with its size in bytes. */
     record Entry(String name, long size) {}
 

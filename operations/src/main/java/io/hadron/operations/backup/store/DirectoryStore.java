@@ -31,6 +31,7 @@ public final class DirectoryStore implements BackupStore {
 
     private final Path root;
     private @Nullable Lock lock;
+    private @Nullable Object lockIdentity;
 
     public DirectoryStore(Path root) {
         this.root = root.toAbsolutePath();
@@ -138,6 +139,7 @@ public final class DirectoryStore implements BackupStore {
     public void delete(String name) throws IOException {
         Path file = root.resolve(StoreNames.checked(name));
         Path folder = Objects.requireNonNull(file.getParent());
+        confirmLock();
         try {
             if (Files.deleteIfExists(file)) {
                 Folders.sync(folder);
@@ -181,18 +183,26 @@ public final class DirectoryStore implements BackupStore {
             if (LOCKED.contains(file)) {
                 return false;
             }
-            FileChannel channel =
-                    FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel channel = Folders.openPrivate(file, StandardOpenOption.CREATE);
             LOCKED.add(file);
             lock = new Lock(file, channel);
+            lockIdentity = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             return channel.tryLock() != null;
         }
     }
 
-    /** Without this check, a run would go on in the empty mount point of a lost disk. */
+    /**
+     * Without this check, a run would go on in the empty mount point of a lost disk, or beside a
+     * run with a new lock file.
+     */
     private synchronized void confirmLock() throws IOException {
-        if (lock != null && !Files.exists(lock.file())) {
-            throw new IOException(lock.file() + " is gone; the directory was removed or unmounted");
+        if (lock == null) {
+            return;
+        }
+        BasicFileAttributes found = attributes(lock.file());
+        if (found == null || !Objects.equals(found.fileKey(), lockIdentity)) {
+            throw new IOException(
+                    lock.file() + " is gone; the file or its directory was removed or unmounted");
         }
     }
 

@@ -22,9 +22,7 @@ final class DirectoryUpload implements BackupStore.Upload {
     DirectoryUpload(Path root, Path target) throws IOException {
         this.temporary = root.resolve(PREFIX + UUID.randomUUID());
         this.target = target;
-        this.channel =
-                FileChannel.open(
-                        temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        this.channel = Folders.openPrivate(temporary, StandardOpenOption.CREATE_NEW);
     }
 
     @Override

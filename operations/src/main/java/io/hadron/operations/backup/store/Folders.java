@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 
 /** Changes of directories that survive a power cut. */
 final class Folders {
@@ -30,6 +32,17 @@ final class Folders {
                             PosixFilePermissions.fromString("rwx------")));
             sync(parent);
         }
+    }
+
+    /**
+     * Opens a file for writing. A new file is closed to other users; the umask decides on the
+     * group.
+     */
+    static FileChannel openPrivate(Path file, StandardOpenOption creation) throws IOException {
+        return FileChannel.open(
+                file,
+                Set.of(creation, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
     }
 
     static void sync(Path folder) throws IOException {

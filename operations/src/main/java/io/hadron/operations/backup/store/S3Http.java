@@ -38,6 +38,11 @@ final class S3Http implements AutoCloseable {
     static final int MAX_ANSWER = 8 << 20;
 
     private static final int ATTEMPTS = 8;
+
+    /** About five minutes: an outage would cost a point or a restore hours of work. */
+    private static final int ATTEMPTS_AFTER_SUCCESS = 25;
+
+    private static final int MOST_DOUBLINGS = 6;
     private static final Duration NOTICE = Duration.ofSeconds(2);
     private static final Set<Integer> TEMPORARY = Set.of(408, 409, 429, 500, 502, 503, 504);
 
@@ -105,6 +110,7 @@ final class S3Http implements AutoCloseable {
     private final S3Signer signer;
     private final S3Times times;
     private final Consumer<String> say;
+    private volatile boolean worked;
 
     S3Http(Map<String, String> environment, S3Times times, Consumer<String> say) {
         this.signer = S3Signer.of(environment);
@@ -131,10 +137,11 @@ final class S3Http implements AutoCloseable {
     Answer send(S3Request request) throws IOException {
         for (int attempt = 1; ; attempt++) {
             String problem;
-            boolean last = attempt == ATTEMPTS;
+            boolean last = attempt >= (worked ? ATTEMPTS_AFTER_SUCCESS : ATTEMPTS);
             try {
                 Answer answer = sendOnce(request);
                 if (!answer.isTemporary()) {
+                    worked = true;
                     return answer;
                 }
                 problem = answer.reason();
@@ -146,10 +153,11 @@ final class S3Http implements AutoCloseable {
             }
             String message = "cannot " + request.action() + ": " + problem;
             if (last) {
+                worked = false;
                 throw new IOException(message);
             }
             say.accept(message + "; trying again");
-            S3Times.sleep(times.pause().multipliedBy(1L << (attempt - 1)));
+            S3Times.sleep(times.pause().multipliedBy(1L << Math.min(attempt - 1, MOST_DOUBLINGS)));
         }
     }
 

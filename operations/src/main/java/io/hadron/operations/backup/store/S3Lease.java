@@ -75,6 +75,9 @@ final class S3Lease implements AutoCloseable {
         if (isOutdated(answer)) {
             // An earlier write of this holder may have lost its answer.
             Answer current = read();
+            if (current.isAbsent() && !tag.isEmpty()) {
+                throw new IOException(place.shown(StoreNames.LOCK) + " was deleted during the run");
+            }
             if (!current.isAbsent()
                     && UTF_8.decode(current.ok().body()).toString().startsWith(holder)) {
                 tag = tagOf(current);

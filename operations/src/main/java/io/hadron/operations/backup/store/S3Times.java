@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * The waits of the S3 store.
  *
- * @param pause before the first repeat of a request; it doubles each time
+ * @param pause before the first repeat of a request; it doubles, up to a limit
  * @param silence after which a request without progress is given up
  * @param lease after which a lock that was not renewed may be taken
  */

@@ -6,9 +6,6 @@ import java.io.IOException;
 final class StoreNames {
     static final String LOCK = ".hadron-lock";
 
-    /** A longer listing would not fit into a heap of 256 MiB beside the work. */
-    private static final int MAX_FILES = 500_000;
-
     private StoreNames() {}
 
     /** Refuses a name that could leave the store: names may come from a manifest. */
@@ -25,11 +22,11 @@ final class StoreNames {
     }
 
     static void checkCount(int files, String location) throws IOException {
-        if (files > MAX_FILES) {
+        if (files > BackupStore.MAX_FILES) {
             throw new IOException(
                     location
                             + " has more than "
-                            + MAX_FILES
+                            + BackupStore.MAX_FILES
                             + " files; give each backup a folder of its own");
         }
     }

@@ -61,4 +61,24 @@ class DirectoryStoreTest extends StoreContract {
                         BackupStores.open("bucket/a", "http://127.0.0.1:1", Map.of(), _ -> {}))
                 .hasMessageContaining("--endpoint is for S3");
     }
+
+    @Test
+    void filesInAnOpenDirectoryAreClosedToOtherUsers() throws IOException {
+        Path root = Files.createDirectory(folder.resolve("backups"));
+        store.put("chain/a", new byte[1]);
+        assertThat(
+                        PosixFilePermissions.toString(
+                                Files.getPosixFilePermissions(root.resolve("chain/a"))))
+                .endsWith("---");
+    }
+
+    @Test
+    void aWriterStopsWhenAnotherHasReplacedItsLock() throws IOException {
+        store.lock();
+        Path lock = folder.resolve("backups/" + StoreNames.LOCK);
+        Files.delete(lock);
+        Files.createFile(lock);
+        assertThatThrownBy(() -> store.create("a")).hasMessageContaining("is gone");
+        assertThatThrownBy(() -> store.delete("a")).hasMessageContaining("is gone");
+    }
 }

@@ -153,4 +153,22 @@ class S3FaultsTest {
 
         assertThat(requests).noneMatch(request -> request.startsWith("DELETE"));
     }
+
+    @Test
+    void aDeletedLockIsNoOtherRun() throws IOException {
+        serve(page("p/a", ""), answer(404, ""), answer(200, ""), answer(404, ""));
+        assertThatThrownBy(store::lock)
+                .isNotInstanceOf(BackupStore.Taken.class)
+                .hasMessageContaining("was deleted");
+    }
+
+    @Test
+    void aServiceThatHasWorkedIsAwaitedLonger() throws IOException {
+        serve(
+                answer(204, ""),
+                exchange -> answer(requests.size() < 20 ? 503 : 204, "").handle(exchange));
+        store.delete("a");
+        store.delete("b");
+        assertThat(requests).hasSize(20);
+    }
 }
