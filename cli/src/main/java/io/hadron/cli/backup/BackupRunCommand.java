@@ -70,6 +70,11 @@ final class BackupRunCommand extends CliCommand {
         requirePositive("--keep", keep);
         BackupPlan plan =
                 new BackupPlan(streams.stream().map(session::stream).toList(), fullEvery, keep);
+        if (metricsFile != null && destination.contains(session, session.env().path(metricsFile))) {
+            throw OperationFailure.usage(
+                    "--metrics-file lies in DEST, which holds nothing but backups",
+                    "name a file outside DEST");
+        }
         Consumer<Manifest> metrics =
                 metricsFile == null
                         ? _ -> {}

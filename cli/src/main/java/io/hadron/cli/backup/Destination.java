@@ -4,6 +4,7 @@ import io.hadron.cli.session.Session;
 import io.hadron.operations.backup.format.StoreCalls;
 import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.operations.backup.store.BackupStores;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,5 +28,12 @@ final class Destination {
         String expanded = place.startsWith("~/") ? session.env().path(place).toString() : place;
         return StoreCalls.get(() ->
                 BackupStores.open(expanded, endpoint, session.env().variables(), session::say));
+    }
+
+    boolean contains(Session session, Path file) {
+        return !place.isBlank()
+                && file.toAbsolutePath()
+                        .normalize()
+                        .startsWith(session.env().path(place).toAbsolutePath().normalize());
     }
 }

@@ -102,6 +102,10 @@ public final class BackupRun implements AutoCloseable {
                 call.say("Removing the files of an unfinished run.");
                 catalog.removeLeftovers();
             }
+            if (plan.keep() != null) {
+                earlier.expireOverdue(plan.keep());
+            }
+            EarlierPoints.checkRoom(catalog.fileCount(), call::say);
             Manifest point = write(locked, source, earlier, catalog.nextPoint(), status);
             hasWorked = true;
             made.accept(point);
@@ -127,7 +131,13 @@ public final class BackupRun implements AutoCloseable {
             open = destination.get();
             store = open;
             // A mistyped destination must not even get a lock file.
-            EarlierPoints.refuseForeign(Catalog.read(open));
+            Catalog found = Catalog.read(open);
+            EarlierPoints.refuseForeign(found);
+            if (hasWorked && found.chains().isEmpty()) {
+                throw OperationFailure.failed(
+                        "the points of this run are gone from " + open.location(),
+                        "mount its disk again. To begin anew there, restart the command");
+            }
         }
         StoreCalls.run(open::lock);
         return open;

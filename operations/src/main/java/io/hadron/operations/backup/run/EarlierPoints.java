@@ -2,6 +2,7 @@ package io.hadron.operations.backup.run;
 
 import io.hadron.core.backup.ChainExpiry;
 import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.Catalog;
@@ -9,6 +10,7 @@ import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.SavedPoint;
+import io.hadron.operations.backup.store.BackupStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The chains that a run finds in its destination. */
 final class EarlierPoints {
+    private static final int MOST_FILES = BackupStore.MAX_FILES / 5 * 4;
+    private static final int MANY_FILES = BackupStore.MAX_FILES / 5 * 3;
+
     private record Ends(Chain chain, Manifest first, Manifest last) {}
 
     private final Catalog catalog;
@@ -113,18 +118,58 @@ final class EarlierPoints {
         return bad.isEmpty();
     }
 
-    /** Deletes the chains that end more than {@code keep} before the new point, oldest first. */
+    /**
+     * Refuses a point well before the destination has too many files to be listed, and restored.
+     */
+    static void checkRoom(int files, Consumer<String> say) {
+        String text =
+                "the destination has "
+                        + Figures.count(files)
+                        + " files, and takes no point from "
+                        + Figures.count(MOST_FILES)
+                        + " on";
+        String advice =
+                "use a shorter --keep and --full-every, a longer --every, or a new destination";
+        if (files >= MOST_FILES) {
+            throw OperationFailure.failed(text, advice);
+        }
+        if (files >= MANY_FILES) {
+            say.accept("warning: " + text + "; " + advice);
+        }
+    }
+
+    /**
+     * Deletes the chains that had expired at the last point, so a shorter {@code keep} frees a full
+     * destination.
+     */
+    void expireOverdue(Duration keep) {
+        int expired = ChainExpiry.expired(spans(), keep);
+        if (expired > 0 && ChainCheck.of(catalog, chains.getLast().chain()).badFiles().isEmpty()) {
+            delete(expired);
+        }
+    }
+
+    /** Deletes the chains that end more than {@code keep} before the new point. */
     void expire(Manifest added, Duration keep) {
-        List<ChainExpiry.Span> spans = new ArrayList<>();
-        chains.forEach(ends ->
-                spans.add(
-                        new ChainExpiry.Span(
-                                ends.first().time().toEpochMilli(),
-                                ends.last().time().toEpochMilli())));
+        List<ChainExpiry.Span> spans = new ArrayList<>(spans());
         long nowMs = added.time().toEpochMilli();
         long firstMs = added.full() ? nowMs : spans.removeLast().firstMs();
         spans.add(new ChainExpiry.Span(firstMs, nowMs));
-        for (Ends old : chains.subList(0, ChainExpiry.expired(spans, keep))) {
+        delete(ChainExpiry.expired(spans, keep));
+    }
+
+    private List<ChainExpiry.Span> spans() {
+        return chains.stream()
+                .map(ends ->
+                        new ChainExpiry.Span(
+                                ends.first().time().toEpochMilli(),
+                                ends.last().time().toEpochMilli()))
+                .toList();
+    }
+
+    private void delete(int oldest) {
+        for (int i = 0; i < oldest; i++) {
+            Ends old = chains.removeFirst();
             catalog.delete(old.chain());
             say.accept(
                     "Deleted the chain from point "

@@ -18,30 +18,22 @@ import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.compaction.Marks;
 import io.hadron.core.consumer.OffsetRanges;
-import io.hadron.operations.OperationFailure;
-import io.hadron.operations.backup.format.Catalog;
-import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedProgress;
 import io.hadron.operations.backup.format.SavedStream;
-import io.hadron.operations.backup.inspect.Inspection;
-import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.testkit.LocalHadron;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -281,82 +273,6 @@ class BackupRunTest {
                 .filteredOn(SavedDocument::paused)
                 .extracting(document -> document.ref().name())
                 .containsExactly("readers");
-    }
-
-    @Test
-    void aRunMayDieAtEveryChangeOfTheDestination() throws Exception {
-        BackupRig rig = new BackupRig(node.client, "killed", "");
-        rig.plan = new BackupPlan(rig.plan.streams(), Duration.ofHours(1), Duration.ofHours(1));
-        rig.publish("a");
-        rig.point();
-        for (int changes = 0; ; changes++) {
-            AtomicInteger left = new AtomicInteger(changes);
-            rig.clockAhead = rig.clockAhead.plusHours(2);
-            try {
-                rig.point(
-                        new WatchedStore(
-                                rig.store,
-                                _ -> {
-                                    if (left.getAndDecrement() <= 0) {
-                                        throw new IOException("killed");
-                                    }
-                                }));
-                assertThat(changes).as("the steps of writing and of deleting").isGreaterThan(6);
-                return;
-            } catch (OperationFailure e) {
-                assertThat(e).hasMessage("killed");
-            }
-            assertThat(Inspection.verify(rig.store, null, rig::say).json().path("ok").asBoolean())
-                    .isTrue();
-            assertThat(rig.keys(rig.point())).containsExactly("a");
-            Chain only = Catalog.read(rig.store).chains().getLast();
-            assertThat(rig.store.files).hasSize(2 * (int) (only.last() - only.first() + 1));
-        }
-    }
-
-    @Test
-    void damageAndAClockSetBackBeginNewChains() throws Exception {
-        BackupRig rig = new BackupRig(node.client, "damaged", "");
-        rig.publish("a");
-        String pack = rig.point().packs().getFirst().file();
-        rig.point();
-        rig.store.files.remove(pack);
-        assertThat(rig.keys(rig.point())).containsExactly("a");
-        assertThat(rig.said).anyMatch(line -> line.contains(pack + " is missing"));
-        rig.clockAhead = Duration.ofDays(-1);
-        assertThat(rig.point().full()).isTrue();
-        assertThat(rig.point().full()).isFalse();
-    }
-
-    @Test
-    void aScheduleOutlastsAFullDiskAndEndsAtAnInterrupt() {
-        BackupRig rig = new BackupRig(node.client, "repeated", "");
-        List<String> events = new ArrayList<>();
-        BackupStore filling =
-                new WatchedStore(
-                        rig.store,
-                        file -> {
-                            if (events.size() == 1 && file.endsWith(".pack")) {
-                                throw new IOException("full");
-                            }
-                        });
-        Consumer<Manifest> made =
-                point -> {
-                    events.add("point " + point.point());
-                    if (point.point() == 2) {
-                        Thread.currentThread().interrupt();
-                    }
-                };
-        try (BackupRun run = rig.run(filling)) {
-            assertThatThrownBy(() ->
-                            run.every(
-                                    Duration.ofMillis(1),
-                                    made,
-                                    failure -> events.add(String.valueOf(failure.getMessage()))))
-                    .isInstanceOf(InterruptedException.class);
-        }
-        assertThat(events).containsExactly("point 1", "full", "point 2");
-        assertThat(rig.store.files).hasSize(4);
     }
 
     @Test

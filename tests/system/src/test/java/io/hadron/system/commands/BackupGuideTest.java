@@ -53,6 +53,7 @@ class BackupGuideTest {
                             "\nhadron_backup_last_point_timestamp_seconds\\{backup=\"main\"} \\d{10}\n");
             run(url, "hadron backup run ~/backup --stream absent # exit 3");
             run(url, "hadron backup run ~/backup --keep 0s # exit 2");
+            run(url, "hadron backup run ~/backup --metrics-file ~/backup/main.prom # exit 2");
             Path letter =
                     Files.writeString(
                             Files.createDirectory(home.resolve("mail")).resolve("letter"), "");
