@@ -9,6 +9,7 @@ import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.ScreenedRecord;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
@@ -17,8 +18,8 @@ import io.hadron.proto.wire.DelayedResponse;
 import java.util.List;
 
 /**
- * Lists and cancels the delayed messages of a group. The group knows the ones below its head; the
- * others are read from the log. Shard thread only.
+ * Lists and cancels the delayed messages of a group. The group knows the ones that it has screened;
+ * the others are read from the log. Shard thread only.
  */
 public record DelayedMessages(ConsumerController controller, ObjectId group) {
     private static final int PAGE = 10_000;
@@ -35,14 +36,15 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
         StreamController partition = controller.partition();
         DelayedResponse.Builder page =
                 DelayedResponse.newBuilder().setCommittedEnd(partition.log().committedEnd());
-        if (from < report.head()) {
-            List<ScreenedRecord> found = report.delayed(from, PAGE);
+        long unread = nextUnread(report, from);
+        if (from < unread) {
+            List<ScreenedRecord> found =
+                    report.delayed(from, PAGE).stream()
+                            .filter(record -> record.offset() < unread)
+                            .toList();
             found.forEach(record -> page.addOffsets(record.offset()).addDueMs(record.dueMs()));
             reply.answer(
-                    page.setNext(
-                                    found.size() == PAGE
-                                            ? found.getLast().offset() + 1
-                                            : report.head())
+                    page.setNext(found.size() == PAGE ? found.getLast().offset() + 1 : unread)
                             .build());
             return;
         }
@@ -58,6 +60,20 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
                 reply::fail);
     }
 
+    /** Returns the next offset whose delay must be read from the log. */
+    long nextUnread(GroupReport report, long from) {
+        return mayBeCopied(controller.partition())
+                ? report.nextUnscreened(from)
+                : Math.max(from, report.head());
+    }
+
+    /** Copied progress lacks the delays of the messages below its head. */
+    static boolean mayBeCopied(StreamController partition) {
+        SchemaObject.StreamInfo stream =
+                partition.post().metadata().stream(partition.place().stream());
+        return stream != null && (stream.spec().isMirror() || stream.copy().promotedFrom() != null);
+    }
+
     private void addAhead(DelayedResponse.Builder page, StoredBatch batch, GroupReport report) {
         // The page is full, or ends within an earlier batch.
         if (page.getOffsetsCount() >= PAGE || page.getNext() < batch.baseOffset()) {
@@ -71,7 +87,8 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
             while (records.next()) {
                 long offset = records.record().offset();
                 long dueMs = KeyAndDelayReader.dueMs(view, records.record());
-                if (dueMs > controller.leader().wallMs() && !report.isCancelled(offset)) {
+                if (dueMs > controller.leader().wallMs()
+                        && (report.isUnscreened(offset) || report.isDelayed(offset))) {
                     page.addOffsets(offset).addDueMs(dueMs);
                 }
             }
@@ -92,7 +109,12 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
                     if (found.dueMs() > 0 && isVisible(offset)) {
                         GroupOperations.change(
                                 controller,
-                                new ConsumerInput.CancelDelayed(group, offset),
+                                new ConsumerInput.CancelDelayed(
+                                        group,
+                                        offset,
+                                        found.dueMs() > controller.leader().wallMs()
+                                                ? found.dueMs()
+                                                : 0),
                                 Reply.of(
                                         _ -> reply.answer(DelayedResponse.getDefaultInstance()),
                                         reply::fail));

@@ -88,7 +88,10 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                                                     + first
                                                     + ")")),
                     _ -> reply.answer(plain));
-        } else if (plain.getReason().equals("AHEAD")) {
+        } else if (plain.getReason().equals("AHEAD")
+                || (fate instanceof OffsetFate.Waiting due
+                        && due.attempts() == 0
+                        && DelayedMessages.mayBeCopied(partition))) {
             RecordLookup.find(
                     partition,
                     offset,
@@ -178,7 +181,9 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                             "WAITING",
                             due.paused()
                                     ? "is due, but the group is paused"
-                                    : "is due, and waits for a member");
+                                    : group.spec().mirror()
+                                            ? "is not finished at the mirror's source"
+                                            : "is due, and waits for a member");
             case OffsetFate.LockedBy lock ->
                     answer(
                             "LOCKED",

@@ -28,6 +28,7 @@ public final class GroupSeek {
     private final boolean keepsDelayed;
     private final Reply<SeekReport> reply;
     private final List<ScreenedRecord> ahead = new ArrayList<>();
+    private final DelayedMessages delays;
     private long target;
     private long deadlineMs;
 
@@ -40,6 +41,7 @@ public final class GroupSeek {
         this.group = group;
         this.keepsDelayed = keepsDelayed;
         this.reply = reply;
+        this.delays = new DelayedMessages(controller, group);
     }
 
     /** Moves the group, and reports when that is durable. */
@@ -54,7 +56,7 @@ public final class GroupSeek {
         if (report == null) {
             return;
         }
-        long from = Math.max(searched, report.head());
+        long from = delays.nextUnread(report, searched);
         if (from >= target
                 || target > controller.partition().log().committedEnd()
                 || controller.leader().nowMs() >= deadlineMs
@@ -62,8 +64,7 @@ public final class GroupSeek {
             move(from);
             return;
         }
-        new DelayedMessages(controller, group)
-                .list(from, Reply.of(this::found, failure -> unreadable(from, failure)));
+        delays.list(from, Reply.of(this::found, failure -> unreadable(from, failure)));
     }
 
     private void found(DelayedResponse page) {
@@ -91,7 +92,7 @@ public final class GroupSeek {
         }
         StreamController partition = controller.partition();
         long head = report.head();
-        ahead.removeIf(record -> record.offset() < head || report.isCancelled(record.offset()));
+        ahead.removeIf(record -> !report.isUnscreened(record.offset()));
         GroupReport.Before before = report.before(target);
         long undecided = before.undecided();
         for (Intent intent = partition.intents().undecidedFrom(head);
@@ -105,10 +106,14 @@ public final class GroupSeek {
                         .setPartition(partition.place().index())
                         .setKeptDelayed(keepsDelayed ? delayed : 0)
                         .setDroppedDelayed(keepsDelayed ? 0 : delayed)
-                        .setUnfinished(before.unfinished())
+                        .setUnfinished(
+                                before.unfinished()
+                                        - ahead.stream()
+                                                .filter(record -> record.offset() < head)
+                                                .count())
                         .setUndecided(undecided)
                         .setLocked(report.lockedCount())
-                        .setUnread(Math.max(0, target - Math.max(searched, head)))
+                        .setUnread(Math.max(0, target - delays.nextUnread(report, searched)))
                         .build();
         GroupOperations.change(
                 controller,

@@ -98,7 +98,7 @@ public sealed interface ConsumerInput {
      * given up are still copied to the dead-letter stream.
      *
      * @param keepsDelayed whether the delayed messages before the offset keep waiting
-     * @param ahead the delayed records between the head and the offset, ascending
+     * @param ahead the delayed records before the offset that the group has not screened
      */
     record Seek(ObjectId group, long offset, boolean keepsDelayed, List<ScreenedRecord> ahead)
             implements ConsumerInput {
@@ -160,8 +160,14 @@ public sealed interface ConsumerInput {
     /**
      * Finishes a delayed message. If it lies ahead of the head, the driver has checked that its
      * record has a delay.
+     *
+     * @param dueMs the end of the record's delay if that lies in the future, and else 0
      */
-    record CancelDelayed(ObjectId group, long offset) implements ConsumerInput {}
+    record CancelDelayed(ObjectId group, long offset, long dueMs) implements ConsumerInput {
+        public CancelDelayed(ObjectId group, long offset) {
+            this(group, offset, 0);
+        }
+    }
 
     /** The answer to {@link ConsumerEffect.LanesMoved}. */
     record LanesCommitted(ObjectId group, long promotions) implements ConsumerInput {}

@@ -43,6 +43,17 @@ final class Delays {
         }
         HeldBack held = group.heldBack();
         long offset = input.offset();
+        if (input.dueMs() > 0 && offset < group.head() && held.isUnscreened(offset, group.head())) {
+            turn.decide(
+                    new ConsumerEntry.Screened(
+                            group.id(),
+                            turn.nowMs(),
+                            ConsumerEntry.Delivered.REDELIVERY,
+                            false,
+                            List.of(
+                                    new ScreenedRecord(
+                                            offset, ScreenedRecord.NO_LANE, input.dueMs()))));
+        }
         if (offset < group.head() ? !held.isDelayed(offset) : held.cancelled().contains(offset)) {
             return new ConsumerOutcome.NotDelayed(offset);
         }

@@ -111,6 +111,22 @@ public final class GroupReport {
         return group.locks().count();
     }
 
+    /** Returns the next offset whose delay the group may not know. */
+    public long nextUnscreened(long from) {
+        OffsetRanges below = group.heldBack().unscreened(from, Long.MAX_VALUE);
+        return below.isEmpty() ? Math.max(from, group.head()) : below.first();
+    }
+
+    /** Whether the message is unfinished, and only its record tells if it is delayed. */
+    public boolean isUnscreened(long offset) {
+        return group.heldBack().isUnscreened(offset, group.head());
+    }
+
+    /** Whether the group knows the message as delayed. */
+    public boolean isDelayed(long offset) {
+        return group.heldBack().isDelayed(offset);
+    }
+
     /** Whether a message ahead of the head was cancelled. */
     public boolean isCancelled(long offset) {
         return group.heldBack().cancelled().contains(offset);

@@ -44,6 +44,27 @@ final class HeldBack {
         return !delayed.select(OffsetRanges.single(offset), _ -> true).isEmpty();
     }
 
+    /** Returns the due messages whose delay may be unknown, as after an install of progress. */
+    OffsetRanges unscreened(long from, long to) {
+        OffsetRanges.Builder found = OffsetRanges.builder();
+        waiting.visit(
+                from,
+                to,
+                (first, end, attempts, time) -> {
+                    if (attempts == 0 && time == WaitingRuns.UNPARKED) {
+                        found.add(first, end);
+                    }
+                });
+        return found.build();
+    }
+
+    /** Returns whether only its record tells if an unfinished message is delayed. */
+    boolean isUnscreened(long offset, long head) {
+        return offset >= head
+                ? !cancelled.contains(offset)
+                : !unscreened(offset, offset + 1).isEmpty() && lanes.placeOf(offset) == null;
+    }
+
     /** Takes in a record that the head passes. */
     void passed(ScreenedRecord record, boolean parked, long nowMs) {
         long offset = record.offset();

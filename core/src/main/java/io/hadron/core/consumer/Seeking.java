@@ -1,6 +1,7 @@
 package io.hadron.core.consumer;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -42,12 +43,12 @@ final class Seeking {
         List<ScreenedRecord> found = new ArrayList<>(Delays.list(group, 0, Integer.MAX_VALUE));
         // The head may have passed some of them since the driver read them.
         for (ScreenedRecord record : seek.ahead()) {
-            if (record.offset() >= group.head()
-                    && !group.heldBack().cancelled().contains(record.offset())) {
+            if (group.heldBack().isUnscreened(record.offset(), group.head())) {
                 found.add(record);
             }
         }
         found.removeIf(record -> record.offset() >= seek.offset());
+        found.sort(Comparator.comparingLong(ScreenedRecord::offset));
         return found;
     }
 }
