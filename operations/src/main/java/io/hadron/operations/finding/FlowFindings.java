@@ -64,7 +64,7 @@ final class FlowFindings {
                                                         + group.deadLetter()
                                                         + "; the letters wait for it.",
                                                 describe)));
-        if (group.paused()) {
+        if (group.paused() || group.mirror()) {
             return;
         }
         if (group.lag() > 0

@@ -57,7 +57,10 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
         MetadataView view = metadata.get();
         for (GroupInfo group : view.groups()) {
             // Tasks and rate limits never run out, and each job would add series.
-            if (!isRedrive(view, group) && !group.spec().stream().isOwned()) {
+            // The lag of a following group includes delayed messages, and would raise alerts.
+            if (!isRedrive(view, group)
+                    && !group.spec().mirror()
+                    && !group.spec().stream().isOwned()) {
                 questions.put(
                         group, ask(group, byStream.getOrDefault(group.streamId(), List.of())));
             }
