@@ -116,6 +116,8 @@ final class LinkPromoteCommand extends CliCommand {
                 + (count == 1 ? " mirror" : " mirrors")
                 + (result.path("mayLose").asBoolean()
                         ? ".\n"
-                        : ": records and progress are up to date.\n");
+                        : result.path("warnings").isEmpty()
+                                ? ": records and progress are up to date.\n"
+                                : ": records are up to date, but see the warnings.\n");
     }
 }

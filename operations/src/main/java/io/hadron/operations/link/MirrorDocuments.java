@@ -48,6 +48,12 @@ final class MirrorDocuments {
                         .add(ref);
             }
         }
+        if (order.groups() && groupsOf.isEmpty()) {
+            notes.add(
+                    "The link's token sees no native group. If "
+                            + order.link()
+                            + " has any, give the token the right view on them.");
+        }
     }
 
     void add(StreamPattern pattern) {

@@ -1,11 +1,9 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
-import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.PromoteCalls;
 import io.hadron.core.model.QualifiedName;
@@ -14,16 +12,14 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,19 +37,17 @@ public final class Promotion {
 
     private final Call call;
     private final Order order;
-    private final SortedMap<String, ObjectNode> mirrors = new TreeMap<>();
-    private final Set<String> promotedBefore = new TreeSet<>();
-
-    /** The stream of each following group. */
-    private final SortedMap<String, String> following = new TreeMap<>();
-
+    private final ChosenMirrors chosen;
+    private final SortedMap<String, ObjectNode> mirrors;
     private final Map<String, List<GroupInfo>> groupsIn = new HashMap<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private PromotionRisks risks = new PromotionRisks(List.of());
 
     private Promotion(Call call, Order order) {
         this.call = call;
         this.order = order;
+        this.chosen = new ChosenMirrors(order, call.admin().get("Stream,Group", "", ""));
+        this.mirrors = chosen.streams;
     }
 
     /**
@@ -68,7 +62,6 @@ public final class Promotion {
     }
 
     private Report<ObjectNode> run(Consumer<ObjectNode> confirm) {
-        select();
         if (mirrors.isEmpty()) {
             return Report.of(
                     json(true),
@@ -83,7 +76,7 @@ public final class Promotion {
                                         order.link(),
                                         List.copyOf(mirrors.keySet()),
                                         LinkCalls.Probe.SOURCE_AND_PROGRESS));
-        warnOfUnfollowedGroups();
+        warnOfDifferences();
         askSourceAgain();
         boolean safe = isSafe();
         if (!safe && !order.acceptLoss()) {
@@ -111,79 +104,26 @@ public final class Promotion {
                                 "stop its producers, and save the listed offsets there with hadron peek"));
     }
 
-    private void select() {
-        List<ObjectInfo> objects = call.admin().get("Stream,Group", "", "");
-        objects.stream()
-                .filter(info ->
-                        order.link().equals(Json.text(ObjectJson.facts(info), "promotedFrom")))
-                .forEach(info -> promotedBefore.add(MirrorDocuments.name(info.ref())));
-        for (ObjectNode object : ObjectJson.all(objects).toList()) {
-            String prefix = object.path("namespace").asText() + "/";
-            String name = prefix + object.path("name").asText();
-            JsonNode mirror = object.at("/spec/mirror");
-            if (mirror.asBoolean()) {
-                following.put(name, prefix + object.at("/spec/stream").asText());
-            } else if (mirror.path("link").asText().equals(order.link())) {
-                mirrors.put(name, object);
-            }
-        }
-        for (String name : order.streams()) {
-            if (!mirrors.containsKey(name) && !promotedBefore.contains(name)) {
-                throw noMirror(" " + name);
-            }
-        }
-        if (mirrors.isEmpty() && promotedBefore.isEmpty()) {
-            throw noMirror("");
-        }
-        if (!order.streams().isEmpty()) {
-            mirrors.keySet().retainAll(new HashSet<>(order.streams()));
-        }
-        following.values().retainAll(mirrors.keySet());
-    }
-
-    private OperationFailure noMirror(String name) {
-        return new OperationFailure(
-                FailureKind.NOT_FOUND,
-                "the link " + order.link() + " has no mirror" + name,
-                "list its mirrors with: hadron link status " + order.link());
-    }
-
-    /** Such a group may be left out on purpose, so it does not prevent the promotion. */
-    private void warnOfUnfollowedGroups() {
+    private void warnOfDifferences() {
         if (risks.reachableSources().isEmpty()) {
             return;
         }
-        Map<String, ObjectNode> bySource = new HashMap<>();
-        mirrors.values()
-                .forEach(mirror -> bySource.put(mirror.at("/spec/mirror/stream").asText(), mirror));
         try {
-            List<ObjectInfo> groups =
-                    LinkCalls.of(call.admin()).source(order.link()).stream()
-                            .filter(info -> info.ref().kind().equals("Group"))
-                            .toList();
-            for (ObjectNode group : ObjectJson.all(groups).toList()) {
-                String name = group.path("name").asText();
-                String stream =
-                        group.path("namespace").asText() + "/" + group.at("/spec/stream").asText();
-                ObjectNode mirror = bySource.get(stream);
-                if (mirror != null
-                        && !following.containsKey(mirror.path("namespace").asText() + "/" + name)) {
-                    warn(
-                            "The progress of the source's group "
-                                    + name
-                                    + " on "
-                                    + stream
-                                    + " is not copied: no group follows it.");
-                }
-            }
+            SourceDifferences.of(chosen, LinkCalls.of(call.admin()).source(order.link()))
+                    .forEach(this::warn);
         } catch (HadronException e) {
-            warn("The source's groups are unknown: " + e.getMessage());
+            // A refusal by the source has another code.
+            if (e.code() == ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+            warn("the source's groups are unknown: " + e.getMessage());
         }
     }
 
     private void warn(String text) {
-        warnings.add(text);
-        call.say(text);
+        if (warnings.add(text)) {
+            call.say("warning: " + text);
+        }
     }
 
     private void askSourceAgain() {
@@ -191,7 +131,7 @@ public final class Promotion {
             risks.update(
                     LinkCalls.of(call.admin()).sourceEnds(order.link(), risks.reachableSources()));
         } catch (HadronException e) {
-            warn("The source's ends are unknown: " + e.getMessage());
+            warn("the source's ends are unknown: " + e.getMessage());
             risks.update(Map.of());
         }
     }
@@ -199,7 +139,7 @@ public final class Promotion {
     private String advice() {
         return risks.reachableSources().isEmpty()
                 ? "mend the listed problems; if the source is gone, add --accept-loss"
-                : "stop the source's producers and consumers, mend the listed problems, then: hadron wait Stream/"
+                : "stop the source's producers and consumers, end its open transactions, mend the listed problems, then: hadron wait Stream/"
                         + firstUnsafe()
                         + " --for caught-up";
     }
@@ -236,14 +176,16 @@ public final class Promotion {
         mirrors.keySet().forEach(json.putArray("streams")::add);
         json.putArray("partitions").addAll(risks.partitions());
         ArrayNode groups = json.putArray("groups");
-        following.forEach((group, stream) ->
-                groups.add(
-                        group(group, stream)
-                                .put(
-                                        "mayRepeat",
-                                        risks.isSafe(stream)
-                                                ? Long.valueOf(0)
-                                                : unfinished(QualifiedName.parse(group)))));
+        chosen.groups.forEach((name, group) -> {
+            String stream = ChosenMirrors.streamOf(group);
+            groups.add(
+                    group(name, stream)
+                            .put(
+                                    "mayRepeat",
+                                    risks.isSafe(stream)
+                                            ? Long.valueOf(0)
+                                            : unfinished(QualifiedName.parse(name))));
+        });
         mirrors.forEach((stream, mirror) -> {
             if (mirror.at("/spec/mirror/kafkaGroups").asBoolean() && !risks.isSafe(stream)) {
                 groups.add(group("kafka:*", stream).putNull("mayRepeat"));
@@ -276,7 +218,7 @@ public final class Promotion {
         try {
             return call.admin().groups(namespace);
         } catch (HadronException e) {
-            warn("The progress of the groups in " + namespace + " is unknown: " + e.getMessage());
+            warn("the progress of the groups in " + namespace + " is unknown: " + e.getMessage());
             return List.of();
         }
     }

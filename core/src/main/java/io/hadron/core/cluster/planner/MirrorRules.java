@@ -111,7 +111,8 @@ public final class MirrorRules {
         if (origin == null || !(now instanceof StreamInfo stream)) {
             return List.of();
         }
-        if (origin.equals(stream.copy().promotedFrom())) {
+        MirrorSpec former = stream.copy().promotedFrom();
+        if (former != null && origin.source().equals(former.source())) {
             return List.of(
                     "the stream was promoted from this source, so spec.mirror may be outdated");
         }
