@@ -102,13 +102,18 @@ public record ProgressInstaller(
                                     + partition.place()
                                     + " do not fit the heap; raise HADRON_HEAP"));
         } else {
+            boolean trimmed = entry.hasOldest() && entry.getOldest() < partition.log().lowMark();
             // The machine hears of the end only once a turn.
             leader.leader().step(new ConsumerInput.LogAdvanced(partition.log().committedEnd()));
             GroupOperations.change(
                     leader,
                     new ConsumerInput.InstallProgress(group.id(), progress),
                     Reply.of(
-                            _ -> reply.answer(ProgressInstalled.getDefaultInstance()),
+                            _ ->
+                                    reply.answer(
+                                            ProgressInstalled.newBuilder()
+                                                    .setTrimmed(trimmed)
+                                                    .build()),
                             reply::fail));
         }
     }

@@ -17,6 +17,7 @@ import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressOwner;
 import io.hadron.proto.wire.ProgressPage;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -89,9 +90,32 @@ public final class ProgressReader {
         }
         ProgressEntry.Builder entry =
                 entry(group, progress).setPaused(machine.isPaused(group.id()));
+        firstRecord(
+                        progress.unfinished().isEmpty()
+                                ? progress.head()
+                                : progress.unfinished().first())
+                .ifPresent(entry::setOldest);
         entry.getDetailsBuilder().addAllCancelled(ProgressWire.set(progress.cancelled()));
         add(entry.build());
         return true;
+    }
+
+    /** The head of an idle group may stand before entries that are no records. */
+    private OptionalLong firstRecord(long from) {
+        long low = Math.max(from, partition.log().lowMark());
+        long high = partition.log().committedEnd();
+        if (low >= high || partition.visible().recordsBetween(low, high) == 0) {
+            return OptionalLong.empty();
+        }
+        while (low + 1 < high && partition.visible().recordsBetween(low, low + 1) == 0) {
+            long middle = (low + high) >>> 1;
+            if (partition.visible().recordsBetween(low, middle) == 0) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return OptionalLong.of(low);
     }
 
     private boolean addPipeline(@Nullable PipelineTerm term, SchemaObject pipeline) {

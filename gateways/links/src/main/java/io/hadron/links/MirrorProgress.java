@@ -4,6 +4,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.internal.progress.ProgressReading;
 import io.hadron.core.model.KafkaGroupName;
 import io.hadron.core.model.KafkaNames;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.proto.wire.ProgressOwner;
@@ -73,6 +74,7 @@ final class MirrorProgress {
      */
     List<ProgressEntry> choose(ProgressReading reading, List<ProgressEntry> entries) {
         warnings.addAll(reading.warnings());
+        reading.hidden().forEach(this::checkHidden);
         Set<Integer> sound = soundPartitions(reading);
         Set<String> missing = new HashSet<>(followers.groups());
         List<ProgressEntry> chosen = new ArrayList<>();
@@ -109,6 +111,19 @@ final class MirrorProgress {
         }
         offsets.forEach((id, known) -> addOffsets(chosen, id, known, sound, coordinator.isEmpty()));
         return chosen;
+    }
+
+    /** A Kafka group whose id has no prefix is in the default namespace, whatever it reads. */
+    private void checkHidden(String namespace) {
+        if (followers.spec().kafkaGroups()
+                && (namespace.equals(NamespaceName.DEFAULT.value())
+                        || namespace.equals(followers.spec().stream().namespace().value()))) {
+            problems.put(
+                    ALL_KAFKA,
+                    "the link's token needs view: [\"*\"] in the source's namespace "
+                            + namespace
+                            + " for kafkaGroups: true");
+        }
     }
 
     /** A group that was created again lacks some offsets, and their copies must go too. */
@@ -183,6 +198,24 @@ final class MirrorProgress {
                             + followers.mirror()
                             + ": "
                             + result.getFailure().getMessage());
+        } else if (result.getTrimmed() && kafka) {
+            // Abandoned Kafka groups are common, and must not prevent a promotion.
+            warnings.add(
+                    subject
+                            + " is before the first offset of the mirror "
+                            + followers.mirror()
+                            + ", and may skip records");
+        } else if (result.getTrimmed()) {
+            problems.putIfAbsent(
+                    subject,
+                    "the mirror has deleted messages that the source's group has not finished; let that group catch up, and raise the mirror's retention");
+        }
+        if (entry.getPaused()) {
+            warnings.add(
+                    subject
+                            + " is paused at the source of "
+                            + followers.mirror()
+                            + ", and a pause is not copied");
         }
     }
 

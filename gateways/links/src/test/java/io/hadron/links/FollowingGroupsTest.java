@@ -9,14 +9,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Consumer;
+import io.hadron.client.Event;
 import io.hadron.client.HadronException;
+import io.hadron.client.Publisher;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageWorker;
 import io.hadron.client.StartAt;
+import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.progress.ProgressCalls;
 import io.hadron.client.internal.progress.ProgressRow;
+import io.hadron.operations.finding.Finding;
+import io.hadron.operations.finding.Findings;
 import io.hadron.proto.ErrorCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,6 +112,61 @@ class FollowingGroupsTest {
         east.apply("Group", "moves", "stream: moves");
         // No probe asks for this round.
         Site.until(() -> progress(west, "moves").contains("moves/0@0[]"));
+    }
+
+    @Test
+    void aPromotedGroupKnowsItsDelayedMessagesBeforeAMemberJoins() {
+        east.apply("Stream", "later", "");
+        east.apply("Group", "later", "stream: later");
+        try (Publisher publisher = east.client().publisher("later")) {
+            for (String text : List.of("a", "b", "c")) {
+                publisher.publish(Event.record(text, text).deliverAfter(Duration.ofDays(1)));
+            }
+        }
+        east.publish("later", "done", "open");
+        try (Consumer source = join(east, "later")) {
+            source.poll(Site.PATIENCE).ackAndWait();
+        }
+        east.admin().cancelDelayed("later", 0, 2);
+        west.mirror(east, "later");
+        west.apply("Group", "later", "stream: later, mirror: true");
+        west.awaitCaughtUp("later");
+        assertThat(west.metrics(1).lines())
+                .noneMatch(line -> line.startsWith("hadron_group_lag") && line.contains("later"));
+        assertThat(new Findings().check(west, "default", false).json())
+                .noneMatch(finding ->
+                        finding.kind() == Finding.Kind.LAG_WITHOUT_MEMBERS
+                                && finding.object().endsWith("/later"));
+        promote(west, "later");
+
+        assertThat(west.admin().delayed("later", 9))
+                .extracting(DelayedMessage::offset)
+                .containsExactly(1L, 3L);
+        assertThat(west.admin().explain("later", 0, 1, "later").toString()).contains("DELAYED");
+        west.admin().cancelDelayed("later", 0, 3);
+        west.admin().seek("later", StartAt.latest());
+        assertThat(west.admin().delayed("later", 9))
+                .extracting(DelayedMessage::offset)
+                .containsExactly(1L);
+    }
+
+    @Test
+    void aMirrorThatHasDeletedUnfinishedMessagesIsNotCaughtUp() {
+        east.apply("Stream", "short", "");
+        east.apply("Group", "short", "stream: short");
+        east.publish("short", "a", "b");
+        west.mirror(east, "short");
+        west.apply("Group", "short", "stream: short, mirror: true");
+        west.awaitCaughtUp("short");
+
+        // Offset 0 holds no record.
+        west.admin().trim("short", 0, 1);
+        west.awaitCaughtUp("short");
+        west.admin().trim("short", 0, 2);
+        awaitProblem(west, "short", "has deleted messages");
+
+        east.admin().seek("short", StartAt.offset(2));
+        west.awaitCaughtUp("short");
     }
 
     @ParameterizedTest

@@ -11,8 +11,10 @@ import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ProgressDetails;
 import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.proto.wire.ProgressOwner;
 import java.io.IOException;
 import java.util.Base64;
@@ -29,6 +31,7 @@ class MirrorProgressTest {
             ProgressEntry.newBuilder().setName("billing").setHead(9).build();
 
     private long provenTerm = 3;
+    private boolean kafkaGroups;
 
     private MirrorProgress round() {
         QualifiedName name = QualifiedName.parse("eu/orders");
@@ -41,17 +44,19 @@ class MirrorProgressTest {
                 new LedMirror(stream, "shop/orders", SOURCE, List.of(0), _ -> provenTerm),
                 new Followers(
                         name,
-                        new MirrorSpec.Linked("eu", QualifiedName.parse("shop/orders")),
+                        new MirrorSpec.Linked(
+                                "eu", QualifiedName.parse("shop/orders"), kafkaGroups),
                         Set.of("billing"),
                         Set.of("billing")));
     }
 
-    private static ProgressReading answered(long stream, long term) {
+    private static ProgressReading answered(long stream, long term, String... hidden) {
         return new ProgressReading(
                 List.of(),
                 List.of(new ProgressReading.Answer(20, term, stream, 0)),
                 List.of(),
-                List.of());
+                List.of(),
+                List.of(hidden));
     }
 
     @ParameterizedTest
@@ -97,5 +102,32 @@ class MirrorProgressTest {
         assertThat(row.instances()).containsExactly(3, 5);
         assertThat(details.getCancelledList()).containsExactly(9L, 1L);
         assertThat(details.getKeyIdsList()).containsExactly(0L, 50L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, default, 1", "true, shop, 1", "true, bank, 0", "false, default, 0"})
+    void allKafkaGroupsNeedATokenThatSeesThem(boolean all, String hidden, int problems) {
+        kafkaGroups = all;
+        MirrorProgress round = round();
+        assertThat(round.choose(answered(SOURCE, 3, hidden), List.of(BILLING))).hasSize(1);
+        assertThat(round.problems).hasSize(problems);
+    }
+
+    @Test
+    void aKafkaGroupThatCannotFollowIsAWarning() {
+        MirrorProgress round = round();
+        var group = BILLING.toBuilder().setOwner(ProgressOwner.OWNER_KAFKA_GROUP);
+        round.installed(
+                group.setName("late").build(),
+                ProgressInstalled.newBuilder().setTrimmed(true).build());
+        round.installed(
+                group.setName("own").build(),
+                ProgressInstalled.newBuilder()
+                        .setLocal(true)
+                        .setFailure(Failure.getDefaultInstance())
+                        .build());
+        assertThat(round.problems).isEmpty();
+        assertThat(round.warnings().toString())
+                .contains("kafka:late is before the first offset", "kafka:own does not follow");
     }
 }

@@ -63,7 +63,12 @@ final class KafkaCopyRound {
                         ShardCalls.ask(
                                 partition.shard(), reply -> installer.kafkaOffset(entry, reply)),
                         new CompletableFuture<>()));
-        return offsets.getLast().result();
+        Offset added = offsets.getLast();
+        return added.result()
+                .thenApply(result ->
+                        result.toBuilder()
+                                .setTrimmed(added.cut().join().getOffset() > entry.getHead())
+                                .build());
     }
 
     /** Blocks until the calls have begun. */

@@ -76,10 +76,11 @@ record ProgressReads(PartitionLookup lookup, FreshMetadata fresh, KafkaGroupNode
                             guard.refusal(KafkaGroupNeeds.view(KafkaNames.join(namespace, "*")))
                                     != null)
                     .forEach(namespace ->
-                            found.addWarnings(
-                                    "the token may not view all groups of the namespace "
-                                            + namespace
-                                            + ", so offsets of Kafka's groups may be left out"));
+                            found.addHidden(namespace.value())
+                                    .addWarnings(
+                                            "the token may not view all groups of the namespace "
+                                                    + namespace
+                                                    + ", so offsets of Kafka's groups may be left out"));
         }
         return found.build();
     }

@@ -7,12 +7,14 @@ import java.util.List;
  * The result of one read. The rows are complete only if there is no problem.
  *
  * @param warnings progress that a repeated read would also lack
+ * @param hidden the namespaces in which the caller may not view all of Kafka's groups
  */
 public record ProgressReading(
         List<ProgressRow> rows,
         List<Answer> answers,
         List<Unread> problems,
-        List<String> warnings) {
+        List<String> warnings,
+        List<String> hidden) {
     /**
      * The term in which a control group has answered.
      *

@@ -33,9 +33,11 @@ final class ProgressRound {
     private final Set<ProgressReading.Answer> answers = new LinkedHashSet<>();
     private final List<ProgressReading.Unread> problems = new ArrayList<>();
     private final Set<String> warnings;
+    private final List<String> hidden;
 
     ProgressRound(Lane lane, ProgressFindResponse found, ProgressReadRequest scope) {
         this.lane = lane;
+        this.hidden = found.getHiddenList();
         this.warnings = new LinkedHashSet<>(found.getWarningsList());
         found.getPlacesList().forEach(place -> places.put(place.getGroup(), place));
         List<Long> streams =
@@ -60,7 +62,11 @@ final class ProgressRound {
                                 .toArray(CompletableFuture<?>[]::new))
                 .thenApply(done ->
                         new ProgressReading(
-                                rows, List.copyOf(answers), problems, List.copyOf(warnings)));
+                                rows,
+                                List.copyOf(answers),
+                                problems,
+                                List.copyOf(warnings),
+                                hidden));
     }
 
     private CompletableFuture<Void> ask(List<ProgressPlace> open) {
