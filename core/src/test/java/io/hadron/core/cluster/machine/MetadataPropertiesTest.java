@@ -13,6 +13,8 @@ import io.hadron.core.machine.Digest;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.ArrayList;
@@ -71,6 +73,7 @@ class MetadataPropertiesTest {
                     .allMatch(node -> node.versions().level() >= scene.state.featureLevel());
             checkTerms(scene.state);
             checkReferences(scene.state);
+            checkMirrors(before, scene.state);
             assertThat(before.version()).as("snapshots do not move").isEqualTo(i);
             assertThat(Digest.of(before.entries().toString())).isEqualTo(beforeDigest);
         }
@@ -137,5 +140,37 @@ class MetadataPropertiesTest {
             }
         }
         state.tombstones().forEach(tombstone -> assertThat(tombstone.pending()).isNotEmpty());
+    }
+
+    private static void checkMirrors(MetadataState before, MetadataState state) {
+        for (StreamInfo stream : state.streams()) {
+            StreamInfo old = before.stream(stream.id());
+            if (stream.spec().isMirror()) {
+                assertThat(state.featureLevel()).isGreaterThanOrEqualTo(FeatureLevel.MIRRORS);
+                assertThat(old == null || old.spec().isMirror())
+                        .as("a mirror is born as one")
+                        .isTrue();
+            } else if (old != null
+                    && (old.spec().isMirror() || old.copy().promotedFrom() != null)) {
+                assertThat(stream.copy().promotedFrom()).isNotNull();
+            }
+            if (stream.spec().mirror() instanceof MirrorSpec.Linked source) {
+                assertThat(state.link(source.link())).isNotNull();
+            }
+        }
+        for (GroupInfo group : state.groups()) {
+            if (group.spec().mirror()) {
+                assertThat(state.stream(group.streamId()).spec().isMirror())
+                        .as("%s", group)
+                        .isTrue();
+            } else if (group.spec().deadLetter() != null) {
+                assertThat(
+                                state.stream(group.name().sibling(group.spec().deadLetter()))
+                                        .spec()
+                                        .isMirror())
+                        .as("%s", group)
+                        .isFalse();
+            }
+        }
     }
 }

@@ -13,6 +13,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
@@ -32,13 +33,28 @@ import java.util.UUID;
 final class RandomCommands {
     private final Random random;
     private final List<ApplyChangeSet> sent = new ArrayList<>();
+    private final RandomMirrors mirrors;
+
+    /** Half of the worlds stay at the first levels. */
+    private final int topLevel;
+
     private int requests;
 
     RandomCommands(Random random) {
         this.random = random;
+        this.mirrors = new RandomMirrors(random);
+        this.topLevel = random.nextInt(10) < 5 ? 3 : FeatureLevel.MIRRORS;
     }
 
     MetadataCommand next(MetadataView state) {
+        if (topLevel == FeatureLevel.MIRRORS && random.nextInt(5) == 0) {
+            if (state.nodes().isEmpty()) {
+                return nodeStarted(state);
+            }
+            return state.featureLevel() < topLevel
+                    ? new RaiseLevel(state.clusterId(), topLevel, time())
+                    : mirrors.command(state, time());
+        }
         return switch (random.nextInt(10)) {
             case 0 ->
                     switch (random.nextInt(8)) {
@@ -58,7 +74,7 @@ final class RandomCommands {
         NodeInfo known = state.node(node);
         long session = Math.max(1, (known == null ? 1 : known.session()) + random.nextInt(3) - 1);
         UUID store = random.nextInt(10) == 0 ? new UUID(8, 8) : new UUID(2, node.value());
-        NodeVersions versions = new NodeVersions("", random.nextInt(20) == 0 ? 1 : 3, 1);
+        NodeVersions versions = new NodeVersions("", random.nextInt(20) == 0 ? 1 : topLevel, 1);
         NodeProfile profile = new NodeProfile("host:" + node, "", "", new TreeMap<>(), versions);
         return new NodeStarted(Wishes.CLUSTER, node, profile, store, session, 1, time());
     }
@@ -129,6 +145,12 @@ final class RandomCommands {
     }
 
     private DesiredObject anyObject() {
+        return topLevel == FeatureLevel.MIRRORS && random.nextBoolean()
+                ? mirrors.mirrored(plainObject())
+                : plainObject();
+    }
+
+    private DesiredObject plainObject() {
         String namespace = "n" + random.nextInt(2);
         String stream = namespace + "/s" + random.nextInt(3);
         return switch (random.nextInt(5)) {
