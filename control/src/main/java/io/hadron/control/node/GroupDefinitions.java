@@ -26,6 +26,7 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,7 @@ public final class GroupDefinitions implements GroupDirectory {
             if (known.contains(group.id())) {
                 configure.accept(partition.log().lowMark());
             } else {
-                resolveStart(partition, startOn(partition, group), configure);
+                resolveStart(partition, startOn(view, partition, group), configure);
             }
         }
     }
@@ -90,10 +91,12 @@ public final class GroupDefinitions implements GroupDirectory {
      * created, the group starts at the first record, so that it misses none. All ids come from one
      * counter, so the larger id is the newer one.
      */
-    private static StartPosition startOn(StreamController partition, GroupInfo group) {
+    private static StartPosition startOn(
+            MetadataView view, StreamController partition, GroupInfo group) {
         boolean added = partition.log().group() > group.id().value();
-        // A following group has finished nothing until its source says so.
-        return added || group.spec().mirror() ? new StartPosition.First() : group.spec().start();
+        return added
+                ? new StartPosition.First()
+                : Objects.requireNonNull(view.stream(group.streamId())).copy().startOf(group);
     }
 
     private static void resolveStart(

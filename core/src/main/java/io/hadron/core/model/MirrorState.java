@@ -1,6 +1,7 @@
 package io.hadron.core.model;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,18 +17,27 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why the mirror has fewer partitions than its source; empty = none
  * @param parts by partition; a partition without facts has no entry
  * @param promotedFrom the former origin of a promoted stream
+ * @param promotedGroups the groups that followed until the promotion
  */
 public record MirrorState(
         long epoch,
         @Nullable Pin pin,
         String obstacle,
         SortedMap<Integer, Part> parts,
-        @Nullable MirrorSpec promotedFrom) {
+        @Nullable MirrorSpec promotedFrom,
+        List<ObjectId> promotedGroups) {
     /** The state of a new mirror, and of a stream that never was a mirror. */
-    public static final MirrorState NONE = new MirrorState(0, null, "", new TreeMap<>(), null);
+    public static final MirrorState NONE = new MirrorState(0, null, "", new TreeMap<>());
 
     public MirrorState {
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
+        promotedGroups = List.copyOf(promotedGroups);
+    }
+
+    /** The state before a promotion. */
+    public MirrorState(
+            long epoch, @Nullable Pin pin, String obstacle, SortedMap<Integer, Part> parts) {
+        this(epoch, pin, obstacle, parts, null, List.of());
     }
 
     /** The identity of the source's stream. */
@@ -81,8 +91,18 @@ public record MirrorState(
         }
     }
 
-    public static MirrorState promoted(MirrorSpec from) {
-        return new MirrorState(0, null, "", new TreeMap<>(), from);
+    public static MirrorState promoted(MirrorSpec from, List<ObjectId> groups) {
+        return new MirrorState(0, null, "", new TreeMap<>(), from, groups);
+    }
+
+    /**
+     * Returns where a group begins on a partition that does not know it yet. A following group has
+     * finished nothing until its source says so, also if the promotion comes first.
+     */
+    public StartPosition startOf(SchemaObject.GroupInfo group) {
+        return group.spec().mirror() || promotedGroups.contains(group.id())
+                ? new StartPosition.First()
+                : group.spec().start();
     }
 
     public Part part(int partition) {
@@ -105,6 +125,6 @@ public record MirrorState(
                 part.stop() != null && lifted.test(part.stop().reason())
                         ? part.withStop(null)
                         : part);
-        return new MirrorState(epoch + 1, kept, "", next, null);
+        return new MirrorState(epoch + 1, kept, "", next);
     }
 }

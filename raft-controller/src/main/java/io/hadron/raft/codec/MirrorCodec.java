@@ -84,6 +84,7 @@ final class MirrorCodec {
         if (origin != null) {
             out.setPromotedFrom(encode(origin));
         }
+        state.promotedGroups().forEach(group -> out.addPromotedGroups(group.value()));
         state.parts()
                 .forEach((partition, part) -> out.addParts(encode(part).setPartition(partition)));
         return out.build();
@@ -115,7 +116,8 @@ final class MirrorCodec {
                 state.hasPin() ? decode(state.getPin()) : null,
                 state.getObstacle(),
                 parts,
-                state.hasPromotedFrom() ? decode(state.getPromotedFrom()) : null);
+                state.hasPromotedFrom() ? decode(state.getPromotedFrom()) : null,
+                state.getPromotedGroupsList().stream().map(ObjectId::new).toList());
     }
 
     private static CrcMirrorPin encode(MirrorState.Pin pin) {

@@ -95,12 +95,12 @@ class MirrorCodecTest {
                                 NAME,
                                 StreamSpec.standard()
                                         .withMirror(new MirrorSpec.Linked("l", NAME, true)),
-                                new MirrorState(1, PIN, "o", new TreeMap<>(Map.of(1, part)), null)),
+                                new MirrorState(1, PIN, "o", new TreeMap<>(Map.of(1, part)))),
                         new StreamInfo(
                                 meta,
                                 NAME,
                                 StreamSpec.standard(),
-                                MirrorState.promoted(new MirrorSpec.Restored("t"))),
+                                MirrorState.promoted(new MirrorSpec.Restored("t"), List.of(ID))),
                         new GroupInfo(
                                 meta, NAME, ID, GroupSpec.of(NAME.name()).withMirror(true)))) {
             StateEntry entry = new StateEntry.ObjectEntry(object);
@@ -114,10 +114,10 @@ class MirrorCodecTest {
                         1a1e0a05080d1a016c11030000000000000018018201090a01681201631880101a630a08
                         08021201611a016211030000000000000018014216080110011801308080404a0a0a016c
                         1a03612f6220018a01330801121b09010000000000000011020000000000000019040000
-                        00000000001a016f220f0801120508031201701807200828091a290a0808021201611a01
-                        621103000000000000001801420a080110011801308080408a01052a031201741a3b0a08
-                        08031201611a016211030000000000000018014a1b0a0162100118e807200a28e80730e0
-                        d40340c0843d500160017001510300000000000000
+                        00000000001a016f220f0801120508031201701807200828091a2c0a0808021201611a01
+                        621103000000000000001801420a080110011801308080408a01082a031201743201031a
+                        3b0a0808031201611a016211030000000000000018014a1b0a0162100118e807200a28e8
+                        0730e0d40340c0843d500160017001510300000000000000
                         """);
     }
 }

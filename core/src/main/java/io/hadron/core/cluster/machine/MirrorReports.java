@@ -207,7 +207,7 @@ final class MirrorReports {
                             revised ? before.meta().revised(report.timeMs()) : before.meta(),
                             before.name(),
                             spec,
-                            new MirrorState(before.copy().epoch(), pin, obstacle, parts, null));
+                            new MirrorState(before.copy().epoch(), pin, obstacle, parts));
             if (!next.equals(before)) {
                 editor.put(next);
             }

@@ -112,23 +112,27 @@ final class PromotionApplier {
     }
 
     private void promote(StreamInfo mirror, GroupEdits terms) {
+        List<GroupInfo> following =
+                state.groupsOf(mirror.id()).stream()
+                        .filter(group -> group.spec().mirror())
+                        .toList();
         StreamInfo stream =
                 new StreamInfo(
                         mirror.meta().revised(command.timeMs()),
                         mirror.name(),
                         mirror.spec().withMirror(null),
-                        MirrorState.promoted(Objects.requireNonNull(mirror.spec().mirror())));
+                        MirrorState.promoted(
+                                Objects.requireNonNull(mirror.spec().mirror()),
+                                following.stream().map(GroupInfo::id).toList()));
         store(stream, new MetadataEvent.StreamChanged(stream));
-        for (GroupInfo group : state.groupsOf(stream.id())) {
-            if (group.spec().mirror()) {
-                GroupInfo local =
-                        new GroupInfo(
-                                group.meta().revised(command.timeMs()),
-                                group.name(),
-                                stream.id(),
-                                group.spec().withMirror(false));
-                store(local, new MetadataEvent.GroupChanged(local));
-            }
+        for (GroupInfo group : following) {
+            GroupInfo local =
+                    new GroupInfo(
+                            group.meta().revised(command.timeMs()),
+                            group.name(),
+                            stream.id(),
+                            group.spec().withMirror(false));
+            store(local, new MetadataEvent.GroupChanged(local));
         }
         for (ControlGroup data : state.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
             terms.start(

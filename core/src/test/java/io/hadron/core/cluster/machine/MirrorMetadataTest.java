@@ -26,6 +26,7 @@ import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.MirrorSpec;
@@ -37,11 +38,15 @@ import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OpenTransactions;
+import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StartPosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -222,6 +227,25 @@ class MirrorMetadataTest {
     }
 
     @Test
+    void aPromotedGroupIgnoresItsStartWhereItHasNotBegun() {
+        apply(latest("follower", true), latest("local", false));
+        run(promotion("orders", "letters"));
+        apply(
+                Wishes.stream("orders", 2, Retention.UNLIMITED),
+                latest("follower", false),
+                latest("later", false));
+
+        assertThat(
+                        Stream.of("follower", "local", "later")
+                                .map(name ->
+                                        stream("orders")
+                                                .copy()
+                                                .startOf(state.group(QualifiedName.parse(name)))
+                                                .toString()))
+                .containsExactly("first", "latest", "latest");
+    }
+
+    @Test
     void aPromotionIsRefusedAsAWhole() {
         assertThat(run(promotion("orders"))).containsExactly(ProblemCode.IN_USE);
         Promote checked = promotion("orders", "letters");
@@ -259,6 +283,19 @@ class MirrorMetadataTest {
         DesiredGroup local = Wishes.group("billing", "orders", "letters");
         return new DesiredGroup(
                 local.name(), Labels.NONE, local.spec().withMirror(true), Origin.NONE);
+    }
+
+    private static DesiredGroup latest(String name, boolean follows) {
+        var spec =
+                new GroupSpec(
+                        new ObjectName("orders"),
+                        Ordering.NONE,
+                        GroupSpec.DeliveryPolicy.DEFAULT,
+                        null,
+                        new StartPosition.Latest(),
+                        OpenTransactions.SKIP);
+        return new DesiredGroup(
+                QualifiedName.parse(name), Labels.NONE, spec.withMirror(follows), Origin.NONE);
     }
 
     private Pinned pinned(String name, int partitions) {
