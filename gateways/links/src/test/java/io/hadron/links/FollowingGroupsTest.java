@@ -21,6 +21,7 @@ import io.hadron.client.internal.progress.ProgressCalls;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.operations.finding.Finding;
 import io.hadron.operations.finding.Findings;
+import io.hadron.operations.link.Promotion;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.List;
@@ -166,7 +167,18 @@ class FollowingGroupsTest {
         awaitProblem(west, "short", "has deleted messages");
 
         east.admin().seek("short", StartAt.offset(2));
+        east.admin().pause("short");
         west.awaitCaughtUp("short");
+        assertThat(
+                        Promotion.run(
+                                        west,
+                                        new Promotion.Order(
+                                                "short", List.of("default/short"), false, true),
+                                        _ -> {})
+                                .json()
+                                .path("warnings")
+                                .toString())
+                .contains("is paused at the source");
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.client.internal.admin.PromoteCalls;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.operations.Call;
@@ -69,13 +70,14 @@ public final class Promotion {
                             "The mirrors were promoted earlier; hadron cluster audit shows their ends."));
         }
         call.say("Comparing the mirrors with " + order.link() + ".");
-        risks =
-                new PromotionRisks(
-                        LinkCalls.of(call.admin())
-                                .status(
-                                        order.link(),
-                                        List.copyOf(mirrors.keySet()),
-                                        LinkCalls.Probe.SOURCE_AND_PROGRESS));
+        List<MirrorRow> status =
+                LinkCalls.of(call.admin())
+                        .status(
+                                order.link(),
+                                List.copyOf(mirrors.keySet()),
+                                LinkCalls.Probe.SOURCE_AND_PROGRESS);
+        status.forEach(row -> row.warnings().forEach(this::warn));
+        risks = new PromotionRisks(status);
         warnOfDifferences();
         askSourceAgain();
         boolean safe = isSafe();
