@@ -82,7 +82,8 @@ record RandomMirrors(Random random) {
                             partition,
                             1 + random.nextInt(3),
                             new MirrorState.Stop(
-                                    MirrorState.Reason.values()[random.nextInt(3)], "p"));
+                                    List.of(MirrorState.Reason.values()).get(random.nextInt(3)),
+                                    "p"));
             case 3 ->
                     new MirrorCommand.Unproven(
                             stream.id(), epoch, partition, 1 + random.nextInt(9));
