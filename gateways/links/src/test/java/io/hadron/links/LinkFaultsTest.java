@@ -38,13 +38,13 @@ class LinkFaultsTest {
         target.awaitCaughtUp(stream);
     }
 
-    private static Path coldBackup(Site source) throws IOException {
-        Path backup = source.folder.resolve("backup");
-        try (Stream<Path> files = Files.walk(source.data(1))) {
+    private static Path coldBackup(Site source, int node) throws IOException {
+        Path backup = source.folder.resolve("backup-" + node);
+        try (Stream<Path> files = Files.walk(source.data(node))) {
             for (Path file : files.toList()) {
                 Files.copy(
                         file,
-                        backup.resolve(source.data(1).relativize(file)),
+                        backup.resolve(source.data(node).relativize(file)),
                         StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
@@ -58,7 +58,7 @@ class LinkFaultsTest {
                 Site target = new Site(1)) {
             mirrored(source, target, "older", "partitions: 1");
             source.stop(1);
-            Path backup = coldBackup(source);
+            Path backup = coldBackup(source, 1);
             source.restart(1);
             source.restart(1);
             source.publish("older", "d");
@@ -80,7 +80,7 @@ class LinkFaultsTest {
                 Site target = new Site(1)) {
             mirrored(source, target, "cold", "partitions: 1");
             source.stop(1);
-            Path backup = coldBackup(source);
+            Path backup = coldBackup(source, 1);
             source.restart(1);
             source.publish("cold", "d");
             List<String> records = target.read("cold", 4);
@@ -95,6 +95,28 @@ class LinkFaultsTest {
             target.restart(1);
             assertThat(target.awaitState("cold", "diverged", "").end()).isEqualTo(end);
             assertThat(target.read("cold", 4)).isEqualTo(records);
+        }
+    }
+
+    @Test
+    @Tag("campaign")
+    void aRestoredSourceOfThreeNodesHasDiverged() {
+        try (Site source = new Site(3);
+                Site target = new Site(1)) {
+            mirrored(source, target, "three", "partitions: 6");
+            source.onEachNode(source::stop);
+            List<Path> backups =
+                    Stream.of(1, 2, 3)
+                            .map(node -> Site.unchecked(() -> coldBackup(source, node)))
+                            .toList();
+            source.onEachNode(source::restart);
+            source.stop(2);
+            target.awaitCaughtUp("three");
+            source.onEachNode(source::stop);
+
+            source.onEachNode(node -> source.restart(node, "node.data=" + backups.get(node - 1)));
+
+            target.awaitState("three", "diverged", "");
         }
     }
 

@@ -39,9 +39,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -139,6 +141,16 @@ final class Site implements Call, AutoCloseable {
                 unchecked(() ->
                         HadronNode.start(
                                 ConfigLoader.fromEnvironment(settings.get(node - 1)), "test")));
+    }
+
+    /** Runs a step for all nodes at once, as a start without a majority needs. */
+    void onEachNode(IntConsumer step) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            IntStream.rangeClosed(1, settings.size())
+                    .mapToObj(node -> CompletableFuture.runAsync(() -> step.accept(node), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
     }
 
     Path data(int node) {
@@ -301,9 +313,7 @@ final class Site implements Call, AutoCloseable {
         if (client != null) {
             client.close();
         }
-        try (ExecutorService stops = Executors.newCachedThreadPool()) {
-            running.keySet().forEach(node -> stops.execute(() -> stop(node)));
-        }
+        onEachNode(this::stop);
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.toList().reversed()) {
                 Files.delete(file);

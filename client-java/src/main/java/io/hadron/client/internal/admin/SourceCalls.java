@@ -14,6 +14,7 @@ import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.OffsetRequest;
 import io.hadron.proto.wire.OffsetResponse;
+import io.hadron.proto.wire.PartitionInfo;
 import io.hadron.proto.wire.StreamInfo;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +82,18 @@ public final class SourceCalls {
         }
         return now.partitions().stream()
                 .limit(before.getPartitionsCount())
-                .anyMatch(at -> at.term() < before.getPartitions(at.index()).getTerm());
+                .anyMatch(at -> wentBack(before.getPartitions(at.index()), at));
+    }
+
+    /** After a restore, a term may repeat with another leader, and an id with another group. */
+    private static boolean wentBack(PartitionInfo before, StreamMetadata.PartitionMetadata now) {
+        boolean otherLeader =
+                !now.leader().isEmpty()
+                        && !before.getLeader().isEmpty()
+                        && !now.leader().equals(before.getLeader());
+        return now.group() != before.getGroup()
+                || now.term() < before.getTerm()
+                || (now.term() == before.getTerm() && otherLeader);
     }
 
     private CompletableFuture<Void> ask(
