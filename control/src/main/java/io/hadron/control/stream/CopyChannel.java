@@ -147,7 +147,8 @@ public final class CopyChannel implements PartitionReader {
     /** All channels beat at the full second, so their pushes share a turn and a write. */
     private void beat() {
         if (mayPush()) {
-            if (feed.pendingBytes() <= MAX_PENDING_BYTES) {
+            // A slow line may hold the whole window. Quiet partitions must not look silent then.
+            if (feed.pendingBytes() <= windowBytes + MAX_PENDING_BYTES) {
                 feed.push(cursor.pass(cursor.nothing()), List.of());
             }
             long nowMs = TimeUnit.NANOSECONDS.toMillis(partition.shard().nanoTime());

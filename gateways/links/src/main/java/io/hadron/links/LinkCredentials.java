@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns a link into the options of a client. Only the link's own folder gives it an identity. */
 final class LinkCredentials {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** On a slow line, answers wait behind a window of batches. Heartbeats find a dead line. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The files that exist. The client reads them again for each connection. */
     record Found(@Nullable Path token, TlsOptions tls) {
