@@ -26,7 +26,10 @@ import java.util.stream.Gatherers;
  * lost command leaves the differences, so the next one repeats it. Link thread only.
  */
 final class MirrorNotes {
-    private static final long PAUSE_MS = 200;
+    private static final long PAUSE_MS = 500;
+
+    /** New mirrors wait for their pins. */
+    private static final long PIN_PAUSE_MS = 200;
 
     /** After a crash, the next leader overstates the lag by at most this time. */
     private static final long ROUTINE_MS = 30_000;
@@ -41,7 +44,7 @@ final class MirrorNotes {
     private final Map<ObjectId, MirrorCommand.Note> hindered = new LinkedHashMap<>();
 
     private CompletableFuture<?> sending = CompletableFuture.completedFuture(null);
-    private long sentMs = LinkThread.nowMs() - PAUSE_MS;
+    private long comparedMs = LinkThread.nowMs() - PAUSE_MS;
     private long routineMs = LinkThread.nowMs();
 
     MirrorNotes(LinkHost host) {
@@ -79,9 +82,10 @@ final class MirrorNotes {
 
     void tick(Collection<PartitionCopy> copies) {
         long now = LinkThread.nowMs();
-        if (!sending.isDone() || now - sentMs < PAUSE_MS) {
+        if (!sending.isDone() || now - comparedMs < (pins.isEmpty() ? PAUSE_MS : PIN_PAUSE_MS)) {
             return;
         }
+        comparedMs = now;
         boolean routine = now - routineMs >= ROUTINE_MS;
         if (routine) {
             routineMs = now;
@@ -92,7 +96,7 @@ final class MirrorNotes {
         pins.clear();
         copies.forEach(copy -> add(notes, copy, routine));
         if (!notes.isEmpty()) {
-            sentMs = now;
+
             sending = send(notes);
         }
     }
