@@ -32,6 +32,11 @@ final class SourceErrors {
                     new Barred(
                             CopyState.REFUSED,
                             "the source is too old for links: update its nodes, and run hadron cluster upgrade there");
+            case TOO_MANY_CHANNELS ->
+                    new Barred(
+                            CopyState.REFUSED,
+                            text
+                                    + ": raise limits.maxChannels at the source, or use a second link");
             // Only the source's newest metadata may stop the copy for these.
             case UNKNOWN_STREAM, WRONG_CLUSTER, CANCELLED ->
                     new Barred(CopyState.UNREACHABLE, text);
