@@ -1,10 +1,8 @@
 package io.hadron.links;
 
 import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
 import io.hadron.client.internal.ClientRuntime;
 import io.hadron.client.internal.copy.CopiedPart;
-import io.hadron.client.internal.copy.CopyListener;
 import io.hadron.client.internal.copy.CopyReader;
 import io.hadron.client.internal.copy.CopyRequest;
 import io.hadron.control.session.HeapPayload;
@@ -52,7 +50,7 @@ final class PartitionCopy {
     private @Nullable CopyReader reader;
     private ImportResponse stored = ImportResponse.getDefaultInstance();
     private boolean needsEnd = true;
-    private volatile @Nullable Listener listener;
+    private volatile @Nullable SourceChannel channel;
 
     PartitionCopy(
             LinkHost host, LinkThread thread, Mirror mirror, ControlGroup group, long heldAtMs) {
@@ -75,8 +73,8 @@ final class PartitionCopy {
 
     /** Returns the source's term of the open channel, or -1. Any thread. */
     long provenTerm() {
-        Listener open = listener;
-        return open == null ? -1 : open.sourceTerm;
+        SourceChannel open = channel;
+        return open == null ? -1 : open.term();
     }
 
     /** Returns the copy for another term or epoch. */
@@ -138,7 +136,7 @@ final class PartitionCopy {
         step(input, null);
     }
 
-    private void step(CopyInput input, @Nullable CopiedPart part) {
+    void step(CopyInput input, @Nullable CopiedPart part) {
         try {
             for (CopyEffect effect : machine.step(input, LinkThread.nowMs())) {
                 perform(effect, part);
@@ -176,8 +174,8 @@ final class PartitionCopy {
         CopyRequest request =
                 CopyRequest.following(
                         Objects.requireNonNull(mirror.pin()).streamId(), partition, proof(stored));
-        Listener next = new Listener(attempt);
-        listener = next;
+        var next = new SourceChannel(thread, this, attempt);
+        channel = next;
         reader =
                 ClientRuntime.copies(over.client())
                         .read(mirror.source(), request, over.windowBytes(), next);
@@ -239,7 +237,11 @@ final class PartitionCopy {
     }
 
     private void close() {
-        listener = null;
+        SourceChannel open = channel;
+        if (open != null) {
+            open.close();
+            channel = null;
+        }
         needsEnd = true;
         if (reader != null) {
             reader.close();
@@ -263,47 +265,5 @@ final class PartitionCopy {
 
     private static Continuity proof(ImportResponse answer) {
         return Continuity.decode(answer.getProof().toByteArray());
-    }
-
-    /** Runs on the client's event loop. */
-    private final class Listener implements CopyListener {
-        private final long attempt;
-        private volatile long sourceTerm = -1;
-
-        private Listener(long attempt) {
-            this.attempt = attempt;
-        }
-
-        @Override
-        public void opened(String unproven) {
-            thread.execute(() -> step(new CopyInput.Opened(attempt, SourceErrors.cut(unproven))));
-        }
-
-        @Override
-        public void pushed(CopiedPart part) {
-            sourceTerm = part.source().term();
-            var push =
-                    new CopyInput.Pushed(
-                            attempt,
-                            part.offset(),
-                            part.next(),
-                            part.source().committedEnd(),
-                            part.source().lowMark());
-            thread.execute(() -> step(push, part));
-        }
-
-        /** The link looks for the source once, instead of once for each partition. */
-        @Override
-        public void interrupted(HadronException why) {
-            failed(why);
-        }
-
-        @Override
-        public void failed(HadronException why) {
-            sourceTerm = -1;
-            Barred barred = SourceErrors.of(why);
-            thread.execute(() ->
-                    step(new CopyInput.SourceFailed(attempt, barred.state(), barred.problem())));
-        }
     }
 }

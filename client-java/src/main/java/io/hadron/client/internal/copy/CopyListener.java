@@ -11,6 +11,14 @@ public interface CopyListener {
      */
     void opened(String unproven);
 
+    /**
+     * Announces that the next part exceeds 2 MiB, and perhaps the window. False closes the reader
+     * before it allocates the part.
+     */
+    default boolean admits(int bytes) {
+        return true;
+    }
+
     /** Each part begins where the one before has ended, also on a new connection. */
     void pushed(CopiedPart part);
 

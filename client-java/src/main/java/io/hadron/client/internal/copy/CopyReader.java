@@ -184,6 +184,14 @@ public final class CopyReader implements AutoCloseable {
         }
 
         @Override
+        public boolean admitsLarge(int frameBytes) {
+            if (isCurrent() && !listener.admits(frameBytes)) {
+                close();
+            }
+            return isCurrent();
+        }
+
+        @Override
         public void pushed(Frame frame) throws FrameException {
             if (!isCurrent()) {
                 return;

@@ -14,6 +14,11 @@ public interface ChannelHandler {
         return true;
     }
 
+    /** As {@link #admits}, for pushes above 2 MiB to a client that skips no frames. */
+    default boolean admitsLarge(int frameBytes) {
+        return true;
+    }
+
     /** Called with each PUSH frame. */
     void pushed(Frame frame) throws FrameException;
 

@@ -272,6 +272,11 @@ public final class Connection {
         return handler != null && handler.admits(frameBytes);
     }
 
+    boolean admitsLarge(long channelId, int frameBytes) {
+        ChannelHandler handler = channels.get(channelId);
+        return handler != null && handler.admitsLarge(frameBytes);
+    }
+
     /** Fails the request or the channel of a frame that was too large to keep. */
     void skipped(long correlation, HadronException why) {
         if (channels.containsKey(correlation)) {

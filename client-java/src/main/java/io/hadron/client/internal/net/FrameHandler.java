@@ -125,6 +125,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         if (client.skipsLarger()) {
             reader.skipLarger((correlation, bytes) -> open.skipped(correlation, tooLarge(bytes)));
             reader.screenPushes(open::admits);
+        } else {
+            reader.screenPushes(open::admitsLarge);
         }
         int heartbeatMs =
                 welcome.getHeartbeatMs() == 0

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameReader {
     private static final int PROBE_BYTES = 4 << 20;
     private static final int UNSCREENED_BYTES = 8 << 10;
+    private static final int LARGE_BYTES = 2 << 20;
 
     /** Receives complete frames. */
     interface FrameSink {
@@ -59,7 +60,7 @@ final class FrameReader {
         skips = listener;
     }
 
-    /** Passes the pushes that the screen refuses on without payload, once frames are skipped. */
+    /** Passes the pushes that the screen refuses on without payload. */
     void screenPushes(Screen value) {
         screen = value;
     }
@@ -80,8 +81,8 @@ final class FrameReader {
     }
 
     private void advance() throws FrameException {
-        if (frameBytes < 0 && skips != null && length() > Math.min(maxBytes, UNSCREENED_BYTES)) {
-            keepOrSkip(skips);
+        if (frameBytes < 0 && isScreened()) {
+            keepOrSkip();
         } else if (frameBytes < 0) {
             keep();
         } else if (filled < frameBytes) {
@@ -102,7 +103,13 @@ final class FrameReader {
         grow(Math.min(frameBytes, PROBE_BYTES));
     }
 
-    private void keepOrSkip(SkipSink listener) throws FrameException {
+    private boolean isScreened() {
+        return skips == null
+                ? length() > LARGE_BYTES && length() <= maxBytes
+                : length() > Math.min(maxBytes, UNSCREENED_BYTES);
+    }
+
+    private void keepOrSkip() throws FrameException {
         if (filled < FrameLayout.PREFIX_BYTES) {
             grow(FrameLayout.PREFIX_BYTES);
             return;
@@ -111,10 +118,10 @@ final class FrameReader {
         if (target[FrameLayout.KIND] == FrameKind.PUSH.number()
                 && !screen.admits(correlation, length())) {
             keepHeader();
-        } else if (length() <= maxBytes) {
+        } else if (skips == null || length() <= maxBytes) {
             keep();
         } else {
-            listener.skipped(correlation, length());
+            skips.skipped(correlation, length());
             toSkip = length() - FrameLayout.MIN_LENGTH;
             target = new byte[4];
             filled = 0;

@@ -93,6 +93,15 @@ class FrameReaderTest {
     }
 
     @Test
+    void aClientThatSkipsNothingScreensOnlyLargePushes() throws Exception {
+        List<Frame> seen = new ArrayList<>();
+        FrameReader reader = new FrameReader(16 << 20, bytes -> seen.add(Frame.of(bytes)));
+        reader.screenPushes((channel, bytes) -> channel == 2);
+        reader.read(Unpooled.wrappedBuffer(frame(3 << 20, 1), frame(3 << 20, 2), frame(9_000, 1)));
+        assertThat(seen).extracting(Frame::payloadBytes).containsExactly(0, 3 << 20, 9_000);
+    }
+
+    @Test
     void aFlippedBitIsNoticed() {
         byte[] bytes = frame(0, 7);
         for (int i = 4; i < bytes.length; i++) {
