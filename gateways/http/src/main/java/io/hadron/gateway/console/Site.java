@@ -18,7 +18,10 @@ final class Site {
     private static final String FOLDER = "console/";
     private static final String INDEX = "index.html";
     private static final String IMPORT_MAP = "<script type=\"importmap\">";
-    private static final Pattern JS_DOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
+
+    /** Comments that start a line, and the types within a line. */
+    private static final Pattern COMMENT =
+            Pattern.compile("(?ms)^ */\\*.*?\\*/|^ *// [^\\r\\n]*|/\\*\\* @type .*?\\*/ ?");
 
     /** The build unpacks the fonts and the sprite to this folder. */
     private static final String UNPACKED = "console-assets/";
@@ -41,7 +44,7 @@ final class Site {
         Icons icons = new Icons();
         for (String name : names) {
             if (name.endsWith(".js") || name.endsWith(".svg")) {
-                String text = withoutJsDoc(Resources.text(FOLDER + name));
+                String text = withoutComments(Resources.text(FOLDER + name));
                 icons.collect(text);
                 add(name, text);
             }
@@ -79,9 +82,9 @@ final class Site {
         files.put(name, new StaticFile(name, text.getBytes(UTF_8)));
     }
 
-    /** Types are a tenth of the download. Line numbers stay, for stack traces. */
-    private static String withoutJsDoc(String script) {
-        return JS_DOC.matcher(script)
+    /** Comments are a tenth of the download. Line numbers stay, for stack traces. */
+    private static String withoutComments(String text) {
+        return COMMENT.matcher(text)
                 .replaceAll(comment -> "\n".repeat((int) comment.group().lines().count() - 1));
     }
 
@@ -101,7 +104,7 @@ final class Site {
                 Comparator.comparingInt(name -> STYLE_ORDER.indexOf(name.split("/", 2)[0]));
         for (String name : names.stream().sorted(byFolder).toList()) {
             if (name.endsWith(".css")) {
-                joined.append('\n').append(Resources.text(FOLDER + name));
+                joined.append('\n').append(withoutComments(Resources.text(FOLDER + name)));
             }
         }
         return joined.toString();
