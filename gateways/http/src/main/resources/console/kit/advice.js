@@ -9,6 +9,8 @@ const PAGES = new Map(Object.entries({
   findings: 'Overview',
   groups: 'Groups',
   jobs: 'Jobs',
+  links: 'Links',
+  mirrors: 'Links',
   nodes: 'Nodes',
   objects: 'Documents',
   pipelines: 'Pipelines',
@@ -30,6 +32,7 @@ export function forPeople(advice) {
   return advice
     .replace('POST it to /api/v1/apply', 'apply it')
     .replace('POST /api/v1/session', 'the sign-in page')
+    .replace('with allowDataLoss=true dryRun=true', 'by ticking “Allow data loss”')
     .replace(ROUTE, (route, area) =>
       PAGES.has(area) && !WITHOUT_PAGE.test(route) ? `the ${PAGES.get(area)} page` : route)
     .replace(/ \([A-Z]+ \/api\/v1\/session\)/, '');

@@ -29,6 +29,10 @@ const LISTS = new Map([
   ['failing-connector', '/connectors'],
   ['skipped-records', '/connectors'],
   ['old-transaction', '/transactions'],
+  ['stopped-mirror', '/links'],
+  ['broken-link', '/links'],
+  ['lagging-mirror', '/links'],
+  ['lost-offsets', '/links'],
 ]);
 
 const Context = createContext(/** @type {Report} */ ({}));
@@ -82,15 +86,19 @@ export function remedyOf({ kind, object, stage, stream, partition, offset }) {
 /** @param {{object: string}} props such as `Stream/shop/orders` */
 export function Findings({ object }) {
   const { findings = [] } = useFindings();
-  return findings.filter((finding) => finding.object === object).map((finding) => {
-    const remedy = remedyOf(finding);
-    const elsewhere = remedy.href.split('?')[0] !== `#${address.value.path}`;
-    return html`
-      <${Notice} tone=${toneOf(finding)} title=${html`<${Text} value=${finding.text} />`}
-        action=${elsewhere && html`<${Button} href=${remedy.href}>${remedy.label}<//>`}>
-        <${Text} value=${finding.advice} />
-      <//>`;
-  });
+  return findings.filter((finding) => finding.object === object)
+    .map((finding) => html`<${FindingNotice} finding=${finding} />`);
+}
+
+/** @param {{finding: Finding}} props */
+export function FindingNotice({ finding }) {
+  const remedy = remedyOf(finding);
+  const elsewhere = remedy.href.split('?')[0] !== `#${address.value.path}`;
+  return html`
+    <${Notice} tone=${toneOf(finding)} title=${html`<${Text} value=${finding.text} />`}
+      action=${elsewhere && html`<${Button} href=${remedy.href}>${remedy.label}<//>`}>
+      <${Text} value=${finding.advice} />
+    <//>`;
 }
 
 /**

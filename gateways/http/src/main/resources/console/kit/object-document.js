@@ -12,13 +12,13 @@ import { Text } from './text.js';
 
 /**
  * Shows the document of an object, with the ways to edit and delete it.
- * @param {{kind: string, namespace: string, name: string, loss: string, onDeleted: () => void}} props
+ * @param {{kind: string, namespace?: string, name: string, loss: string, onDeleted: () => void}} props
  */
 export function ObjectDocument({ kind, namespace, name, loss, onDeleted }) {
-  const target = fullName({ namespace, name });
+  const target = namespace ? fullName({ namespace, name }) : name;
   const object = `${kind}/${target}`;
   const yaml = useLoad(async (signal) => {
-    const route = path`/objects/${kind}/${namespace}/${name}`;
+    const route = namespace ? path`/objects/${kind}/${namespace}/${name}` : path`/objects/${kind}/${name}`;
     return (await request('GET', route, { query: { o: 'yaml' }, signal })).text();
   }, [object]);
   const needs = [needToChange(kind, target)];

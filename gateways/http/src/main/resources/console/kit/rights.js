@@ -24,9 +24,10 @@ export function need(right, target = '') {
 /**
  * Returns the right that changes objects of a kind.
  * @param {string} kind
- * @param {string} target
+ * @param {string} target `NAMESPACE/NAME`, or the name of an object outside all namespaces
  */
 export function needToChange(kind, target) {
+  if (!target.includes('/')) return need('cluster: admin');
   const own = `${kind.toLowerCase()}s`;
   return need(CHANGING.includes(own) ? own : 'manage', target);
 }

@@ -81,6 +81,7 @@ export function objectHref(kind, name, query) {
   switch (kind) {
     case 'Cluster': return href('/nodes', query);
     case 'Node': return href('/nodes', { node: name, ...query });
+    case 'Link': return href(`/links/${encodeURIComponent(name)}`, query);
     case 'Worker': return href('/workers', { worker: name, ...query });
     case 'Transaction': return href('/transactions', { id: name, ...query });
     case 'Namespace': return href('/streams', { ns: name, ...query });

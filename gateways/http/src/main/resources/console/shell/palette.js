@@ -13,9 +13,12 @@ const ONCE = { everyMs: 0 };
 
 function useObjects() {
   const { data = [], error, loading } = usePoll('/objects', {}, ONCE);
+  // The node lists links only on request.
+  const links = usePoll('/objects', { kind: 'Link' }, ONCE);
   /** @type {{id: string}[]} */
   const nodes = usePoll(missingRight([need('cluster: view')]) ? null : '/nodes', {}, ONCE).data ?? [];
-  return { objects: [...data, ...nodes.map(({ id }) => ({ kind: 'Node', name: id }))], error, loading };
+  const objects = [...data, ...links.data ?? [], ...nodes.map(({ id }) => ({ kind: 'Node', name: id }))];
+  return { objects, error, loading: loading || links.loading };
 }
 
 /** @param {{onClose: () => void}} props */

@@ -16,6 +16,7 @@ export const SECTIONS = [
   { path: '/workers', title: 'Workers', icon: 'cpu' },
   { path: '/transactions', title: 'Transactions', icon: 'arrow-left-right' },
   { path: '/nodes', title: 'Nodes', icon: 'server', heading: 'Cluster' },
+  { path: '/links', title: 'Links', icon: 'link' },
   { path: '/documents', title: 'Documents', icon: 'file-text' },
   { path: '/access', title: 'Access', icon: 'shield' },
 ];
@@ -42,6 +43,8 @@ const PAGES = {
   '/workers': () => import('../pages/workers/workers.js'),
   '/transactions': () => import('../pages/transactions/transactions.js'),
   '/nodes': () => import('../pages/nodes/nodes.js'),
+  '/links': () => import('../pages/links/list.js'),
+  '/links/:link': () => import('../pages/links/link.js'),
   '/documents': () => import('../pages/documents/documents.js'),
   '/access': () => import('../pages/access/access.js'),
 };
@@ -76,10 +79,11 @@ export function sectionOf(link) {
 export function trailOf(path) {
   const [page, section] = [findPage(path), sectionOf(path)];
   if (!page || !section) return [{ path, title: page ? 'Find a key' : 'Not found' }];
-  const { namespace, name, partition, offset } = page.props;
+  const { namespace, name, partition, offset, link } = page.props;
   return [
     section,
     ...(name ? [{ path: `${section.path}/${namespace}/${name}`, title: `${namespace}/${name}` }] : []),
+    ...(link ? [{ path, title: link }] : []),
     ...(offset ? [{ path, title: `Instance ${partition}/${offset}` }] : []),
   ];
 }

@@ -4,7 +4,7 @@ import { ApiError, send } from '../../kit/api.js';
 import { sentence } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Notes } from '../../kit/notes.js';
-import { need, needToApply, needToChange } from '../../kit/rights.js';
+import { needToApply, needToChange } from '../../kit/rights.js';
 import { setParams } from '../../kit/router.js';
 import { Notice } from '../../kit/state.js';
 import { obstacles, realChanges, summaryOf } from './plan.js';
@@ -39,6 +39,16 @@ export const askPlan = (draft, signal) => send('POST', '/plan', { ...callOf('pla
 const essence = (plan) =>
   JSON.stringify(realChanges(plan).map(({ action, object, fields }) => [action, object, fields]));
 
+/**
+ * A shown plan may be hours old, and must not make a change that its reader has not seen.
+ * @param {Plan | undefined} shown
+ * @param {Plan} fresh
+ */
+export function requireSamePlan(shown, fresh, advice = 'plan again') {
+  if (shown && essence(shown) === essence(fresh)) return;
+  throw new ApiError(409, { error: { code: 'CONFLICT', message: 'the objects have changed since this plan', advice } });
+}
+
 /** @param {Plan} [plan] */
 export function whyNotApply(plan) {
   if (!plan || plan.applied) return 'Plan first.';
@@ -52,16 +62,9 @@ export function Apply({ draft, plan, onApplied }) {
   const losses = changes.filter((change) => change.losesData);
   const call = callOf('apply', draft, losses.map(({ object }) => object));
 
-  /**
-   * The plan may be hours old, and must not undo a change that its reader has not seen.
-   * @param {unknown} _progress
-   * @param {AbortSignal} signal
-   */
+  /** @param {unknown} _progress @param {AbortSignal} signal */
   async function apply(_progress, signal) {
-    if (!plan || essence(await askPlan(draft, signal)) !== essence(plan)) {
-      const error = { code: 'CONFLICT', message: 'the objects have changed since this plan', advice: 'plan again' };
-      throw new ApiError(409, { error });
-    }
+    requireSamePlan(plan, await askPlan(draft, signal));
     return send('POST', '/apply', call.request);
   }
 
@@ -94,7 +97,7 @@ export function Delete({ object }) {
   const name = parts.join('/');
   return html`
     <${Action} small label="Delete" icon="trash-2" kind="ghost" title="Delete ${object}?" typeName=${name}
-      needs=${[parts.length > 1 ? needToChange(kind, name) : need('cluster: admin')]}
+      needs=${[needToChange(kind, name)]}
       request=${{ method: 'POST', path: '/delete', query: { object, allowDataLoss: true } }}
       command=${['delete', object, '--allow-data-loss']}
       done=${() => `Deleted ${object}`} onDone=${() => setParams({ object: null })}>

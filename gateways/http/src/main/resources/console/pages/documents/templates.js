@@ -43,6 +43,13 @@ spec:
   source: directory
   config: {path: books}
 `,
+  Link: () => `kind: Link
+metadata: {name: example}
+spec:
+  url: hadron://127.0.0.1:7500  # the other cluster
+  # credentials: example        # a folder in links.directory
+  # rate: 50MiB                 # a second, for each node
+`,
   Namespace: () => `kind: Namespace
 metadata: {name: example}
 `,

@@ -39,6 +39,7 @@ class TourTest extends BrowserTest {
                     "/workers?ns=tour",
                     "/transactions",
                     "/nodes?node=1",
+                    "/links",
                     "/documents?object=Pipeline/tour/fulfil",
                     "/access");
 
@@ -71,8 +72,8 @@ class TourTest extends BrowserTest {
         assertThat(flaws).isEmpty();
         String routes = page.request().get(node().base() + "/console/shell/routes.js").text();
         assertThat(Pattern.compile("import\\('\\.\\./pages").matcher(routes).results())
-                .as("the console's pages, with the one that KafkaGroupPageTest looks at")
-                .hasSize(PAGES.size() + 1);
+                .as("the console's pages, with those of KafkaGroupPageTest and LinkPagesTest")
+                .hasSize(PAGES.size() + 2);
     }
 
     @Test
