@@ -25,11 +25,13 @@ export default function GroupPage(props) {
   /** @type {import('../../kit/poll.js').Loaded<Props['group']>} */
   const loaded = usePoll(groupRoute(props));
   const group = loaded.data;
-  const charts = !missingRight([need('cluster: view')]);
+  // A following group has no series.
+  const charts = !group?.mirror && !missingRight([need('cluster: view')]);
   const header = group && {
     state: html`<${GroupState} group=${group} />`,
     subtitle: html`
-      Consumes <a href=${objectHref('Stream', streamOf(group))}>${group.stream}</a>
+      ${group.mirror ? "Follows the source's group on " : 'Consumes '}
+      <a href=${objectHref('Stream', streamOf(group))}>${group.stream}</a>
       ${group.deadLetter && html` · <a href=${href(`/dlq/${fullName(group)}`)}>Dead letters</a>`}`,
     actions: html`
       ${charts && html`<${RangeSwitch} />`}<${SeekGroup} group=${group} /><${PauseOrResume} group=${group} />`,

@@ -11,7 +11,7 @@ import { usePoll } from '../../kit/poll.js';
 import { Notice } from '../../kit/state.js';
 import { parseTime, useZone } from '../../kit/time.js';
 import { withZone } from '../messages/filters.js';
-import { groupRoute, needToManage, partitionCount } from './summary.js';
+import { groupRoute, needToManage, partitionCount, whyFollowing } from './summary.js';
 
 /**
  * @import { DescribedGroup } from './summary.js'
@@ -30,9 +30,8 @@ const TARGETS = [
 export function SeekGroup({ group }) {
   const [open, setOpen] = useState(false);
   return html`
-    <${GuardedButton} icon="history" needs=${[needToManage(group)]} onClick=${() => setOpen(true)}>
-      Seek
-    <//>
+    <${GuardedButton} icon="history" needs=${[needToManage(group)]} unavailable=${whyFollowing(group)}
+      onClick=${() => setOpen(true)}>Seek<//>
     ${open && html`<${SeekDialog} group=${group} onClose=${() => setOpen(false)} />`}`;
 }
 

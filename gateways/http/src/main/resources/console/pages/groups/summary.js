@@ -16,7 +16,7 @@ import { formatTime, useZone } from '../../kit/time.js';
  * A figure is null if no partition has answered, and a lower bound unless `complete`.
  * @typedef {Record<'members' | 'lag' | 'lagMs' | 'inFlight' | 'waiting' | 'delayed' | 'behindKey',
  *   number | null>} GroupFigures
- * @typedef {GroupFigures & {namespace: string, name: string, stream: string, paused: boolean,
+ * @typedef {GroupFigures & {namespace: string, name: string, stream: string, paused: boolean, mirror: boolean,
  *   deadLetter: string, complete: boolean, unanswered: {partition: number, message: string}[]}} Group
  * @typedef {{name: string, address: string, inFlight: number, credit: number}} Member
  * @typedef {{key: string, offset: number, behind: number, since: string, state: string}} BlockedKey
@@ -46,6 +46,14 @@ export function needToManage({ namespace, name }) {
   return need('manage', `${namespace}/${name.replace(new RegExp(`^kafka:(${namespace}\\.\\.)?`), '')}`);
 }
 
+/**
+ * Returns the reason why a group cannot be joined or moved, or ''.
+ * @param {Group} group
+ */
+export function whyFollowing({ mirror }) {
+  return mirror ? 'The group takes its progress from the source, until its stream is promoted.' : '';
+}
+
 /** @param {DescribedGroup} group */
 export function partitionCount({ partitions, unanswered }) {
   return partitions.length + unanswered.length;
@@ -62,9 +70,10 @@ export function lagTime({ lag, lagMs }) {
 }
 
 /** @param {Group} group */
-function stateOf({ complete, paused, members, lag }) {
+function stateOf({ complete, paused, mirror, members, lag }) {
   if (!complete) return { tone: 'bad', text: 'Incomplete' };
   if (paused) return { tone: 'warning', icon: 'circle-pause', text: 'Paused' };
+  if (mirror) return { icon: 'link', text: 'Following' };
   if (members) return { tone: 'good', text: 'Active' };
   return lag ? { tone: 'warning', text: 'No members' } : { text: 'Idle' };
 }

@@ -15,7 +15,7 @@ import { Text } from '../../kit/text.js';
 import { Ago, Time } from '../../kit/time.js';
 import { InlineValue } from '../../kit/value-view.js';
 import { MessageLink, placeOf } from '../messages/message.js';
-import { groupRoute, joinCommand, lagTime, NodeText, partitionCount, streamOf } from './summary.js';
+import { groupRoute, joinCommand, lagTime, NodeText, partitionCount, streamOf, whyFollowing } from './summary.js';
 
 /**
  * @import { Column } from '../../kit/table.js'
@@ -68,7 +68,7 @@ function Members({ group }) {
     countColumn('In flight', (channels) => channels.reduce((sum, { inFlight }) => sum + inFlight, 0)),
     countColumn('Room for', (channels) => channels.reduce((sum, { credit }) => sum + credit, 0)),
   ];
-  const empty = html`
+  const empty = group.mirror ? html`<${Empty} icon="users" text="No members. ${whyFollowing(group)}" />` : html`
     <${Empty} icon="users" text="No members. Start your consumers, or take and ack the messages with:"
       command=${joinCommand(streamOf(group), group.name)} />`;
   return html`
@@ -104,7 +104,8 @@ function Delayed({ group }) {
   const { data, error } = usePoll(`${groupRoute(group)}/delayed`, { limit: MOST_DELAYED });
   const cancel = (/** @type {string} */ message) => html`
     <${Action} small label="Cancel" title="Cancel the delayed message ${message}?" confirm="Cancel the message"
-      needs=${[need('manage', name)]} typeName=${name} done=${() => `Cancelled ${message}`}
+      needs=${[need('manage', name)]} unavailable=${whyFollowing(group)}
+      typeName=${name} done=${() => `Cancelled ${message}`}
       request=${{ method: 'POST', path: `${groupRoute(group)}/cancel`, query: { message } }}
       command=${['group', 'delayed', name, `--cancel=${message}`]}>
       <p>This group will not get the message. Other groups still do.</p>
@@ -116,7 +117,7 @@ function Delayed({ group }) {
     { title: 'Due', cell: ({ due }) => html`<${Ago} value=${due} />` },
     { title: html`<span class="sr-only">Action</span>`, numeric: true, cell: (row) => cancel(placeOf(row)) },
   ];
-  const empty = html`
+  const empty = group.mirror ? html`<${Empty} icon="clock" text="There is no delayed message." />` : html`
     <${Empty} icon="clock" text="There is no delayed message. This command publishes one:"
       command=${commandLine(['pub', streamOf(group), '--after=10m', 'hello'])} />`;
   return html`

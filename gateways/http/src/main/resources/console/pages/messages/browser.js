@@ -25,9 +25,9 @@ const CURSOR_PARTITIONS = 256;
 
 /**
  * Lists, searches and follows the messages of a stream. It consumes nothing.
- * @param {{stream: string, partitions: number}} props
+ * @param {{stream: string, partitions: number, readOnly: string}} props `readOnly` is a reason, or ''
  */
-export function MessageBrowser({ stream, partitions }) {
+export function MessageBrowser({ stream, partitions, readOnly }) {
   const filter = useFilter();
   const tooWide = partitions > CURSOR_PARTITIONS && !filter.partition;
   const feed = useMemo(
@@ -86,7 +86,7 @@ export function MessageBrowser({ stream, partitions }) {
         <${MessageTable} rows=${reading && !rows?.length ? undefined : rows} selected=${selected}
           empty=${filtered || older
             ? html`<${NoMatch} complete=${!older && !(tooWide && feed.state.value.remaining)} />`
-            : html`<${NoMessages} stream=${stream} />`} />
+            : html`<${NoMessages} stream=${stream} readOnly=${readOnly} />`} />
       </div>`}
     <${OlderMessages} feed=${feed} filtered=${filtered} />`;
 }
@@ -105,8 +105,9 @@ function NoMatch({ complete }) {
       text=${complete ? 'No message matches. Letter case counts.' : 'No match in the searched part.'} />`;
 }
 
-/** @param {{stream: string}} props */
-function NoMessages({ stream }) {
+/** @param {{stream: string, readOnly: string}} props */
+function NoMessages({ stream, readOnly }) {
+  if (readOnly) return html`<${Empty} text="No messages yet. ${readOnly}" />`;
   const button = html`
     <${GuardedButton} icon="send" needs=${[need('publish', stream)]} onClick=${() => setParams({ publish: true })}>
       Publish a message

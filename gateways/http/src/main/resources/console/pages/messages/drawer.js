@@ -18,8 +18,8 @@ import { PublishDialog } from './publish.js';
 
 /** @import { Message } from './message.js' */
 
-/** @param {{stream: string, place: string, outTable: boolean}} props */
-export function MessageDrawer({ stream, place, outTable }) {
+/** @param {{stream: string, place: string, outTable: boolean, readOnly: string}} props */
+export function MessageDrawer({ stream, place, outTable, readOnly }) {
   const forbidden = missingRight([need('consume', stream)]);
   const loaded = useLoad(
     async (signal) => (forbidden ? null : readMessage(stream, place, signal)),
@@ -42,7 +42,7 @@ export function MessageDrawer({ stream, place, outTable }) {
           Why is this not delivered?
         <//>
         <${GuardedButton} icon="send" needs=${[need('publish', stream), need('consume', stream)]}
-          unavailable=${loaded.data ? '' : 'The message has not been read.'}
+          unavailable=${loaded.data ? readOnly : 'The message has not been read.'}
           onClick=${() => setOriginal(loaded.data)}>Publish again<//>
       </div>
       ${loaded.data && html`<${MessageFacts} message=${loaded.data} />`}

@@ -3,7 +3,7 @@ import { bytes } from '../../kit/format.js';
 /**
  * @typedef {{partition: number, leader: string, term: number, serving: boolean, lowMark: number,
  *   committedEnd: number, sizeBytes: number, compactedTo?: number, tombstonesRemovedTo?: number}} Partition
- * @typedef {{type?: string, partitions: number, replicas: number,
+ * @typedef {{type?: string, partitions: number, replicas: number, mirror?: {link?: string, stream?: string},
  *   retention?: {time?: string, size?: string, compact?: boolean}}} Spec
  * @typedef {{namespace: string, name: string, id: number, spec: Spec}} Stream
  * @typedef {Stream & {status: {partitions?: Partition[]}}} DescribedStream
@@ -14,6 +14,24 @@ export function retentionOf({ spec: { retention = {} } }) {
   const limits = [retention.time, retention.size && `${retention.size} a partition`].filter(Boolean);
   if (retention.compact) return ['compacted', ...limits].join(', ');
   return limits.join(' or ') || 'unlimited';
+}
+
+/**
+ * A restore fills a mirror without a link.
+ * @param {Stream} stream
+ */
+export function badgesOf({ spec: { type, mirror } }) {
+  return [type === 'OutTable' && type, mirror && (mirror.link ? 'Mirror' : 'Restoring')].filter(Boolean);
+}
+
+/**
+ * Returns the reason why nobody can publish to a stream, or ''.
+ * @param {Stream} stream
+ */
+export function whyReadOnly({ namespace, spec: { mirror } }) {
+  if (mirror?.link) return 'A mirror is read-only. Publish at its source.';
+  if (mirror) return 'The stream is read-only until its restore ends.';
+  return namespace === '_hadron' ? 'Only the nodes write to this namespace.' : '';
 }
 
 /** @param {DescribedStream} stream */

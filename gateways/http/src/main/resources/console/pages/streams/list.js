@@ -12,7 +12,7 @@ import { commandLine } from '../../kit/shell.js';
 import { Table } from '../../kit/table.js';
 import { streamOf } from '../groups/summary.js';
 import { CreateStream } from './create.js';
-import { retentionOf, sizeOf } from './facts.js';
+import { badgesOf, retentionOf, sizeOf } from './facts.js';
 
 /**
  * @import { Column } from '../../kit/table.js'
@@ -63,7 +63,7 @@ function streamColumns(groups) {
       sort: fullName,
       cell: (stream) => html`
         <${NameLink} of=${stream} href=${objectHref('Stream', fullName(stream))} />
-        ${stream.spec.type === 'OutTable' && html` <span class="badge neutral">OutTable</span>`}`,
+        ${badgesOf(stream).map((badge) => html` <span class="badge neutral">${badge}</span>`)}`,
     },
     { title: 'Retention', width: 180, optional: true, cell: retentionOf },
     countColumn('Partitions', (stream) => stream.spec.partitions),

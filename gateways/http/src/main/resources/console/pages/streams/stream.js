@@ -15,10 +15,11 @@ import { Notice, State } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
 import { GroupTable } from '../groups/summary.js';
+import { MirrorLine } from '../links/mirrors.js';
 import { MessageBrowser } from '../messages/browser.js';
 import { MessageDrawer } from '../messages/drawer.js';
 import { PublishDialog } from '../messages/publish.js';
-import { sizeOf } from './facts.js';
+import { badgesOf, sizeOf, whyReadOnly } from './facts.js';
 
 /**
  * @import { Loaded } from '../../kit/poll.js'
@@ -61,25 +62,28 @@ export default function StreamPage({ namespace, name }) {
   const [place] = useParam('message');
   const outTable = data?.spec.type === 'OutTable';
   const compacted = data?.spec.retention?.compact;
-  const badge = outTable ? 'OutTable' : compacted && 'Compacted';
+  const badges = data && [...badgesOf(data), ...(compacted ? ['Compacted'] : [])];
+  const mirror = data?.spec.mirror;
+  const readOnly = data && whyReadOnly(data);
   const charts = !missingRight([need('cluster: view')]);
   const actions = html`
     ${charts && html`<${RangeSwitch} />`}
-    <${GuardedButton} kind="primary" icon="send" needs=${[need('publish', stream)]}
-      unavailable=${namespace === '_hadron' ? 'Only the nodes write to this namespace.' : ''}
+    <${GuardedButton} kind="primary" icon="send" needs=${[need('publish', stream)]} unavailable=${readOnly}
       onClick=${() => setPublishing('true')}>Publish<//>`;
 
   // The id is a key, since a stream that is deleted and created again has other messages.
   return html`
     <${Page} title=${html`<${Text} value=${name} />`} subtitle=${data && summary(data)} actions=${data && actions}
-      state=${badge && html`<span class="badge neutral">${badge}</span>`}>
+      state=${badges?.map((badge) => html`<span class="badge neutral">${badge}</span>`)}>
       <${Await} of=${described}>${(/** @type {DescribedStream} */ found) => html`
+        ${mirror?.link && html`<${MirrorLine} stream=${stream} link=${mirror.link} source=${mirror.stream} />`}
         <${Findings} object="Stream/${stream}" />
         ${charts && html`<${Traffic} stream=${stream} />`}
         <${StreamTabs} key=${found.id} described=${found} />
         ${place && html`
-          <${MessageDrawer} key=${-found.id} stream=${stream} place=${place} outTable=${outTable} />`}
-        ${publishing && html`
+          <${MessageDrawer} key=${-found.id} stream=${stream} place=${place} outTable=${outTable}
+            readOnly=${readOnly} />`}
+        ${publishing && !readOnly && html`
           <${PublishDialog} stream=${stream} outTable=${outTable} compacted=${compacted}
             onClose=${() => setPublishing('')} />`}`}<//>
     <//>`;
@@ -118,7 +122,7 @@ function StreamTabs({ described }) {
       label: 'Messages',
       body: forbidden
         ? html`<${Notice} icon="lock" title="The messages are hidden">${forbidden}<//>`
-        : html`<${MessageBrowser} stream=${stream} partitions=${spec.partitions} />`,
+        : html`<${MessageBrowser} stream=${stream} partitions=${spec.partitions} readOnly=${whyReadOnly(described)} />`,
     },
     {
       id: 'partitions',
