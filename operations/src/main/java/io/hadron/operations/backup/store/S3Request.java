@@ -1,6 +1,7 @@
 package io.hadron.operations.backup.store;
 
 import java.net.URI;
+import java.util.Base64;
 import java.util.Map;
 
 /**
@@ -10,7 +11,8 @@ import java.util.Map;
  * @param headers with names in lower case
  */
 record S3Request(String action, String method, URI url, Map<String, String> headers, Body body) {
-    record Body(RangeStream.Source source, long length, String sha256) {
+    /** A bucket with Object Lock takes no upload without its MD5. */
+    record Body(RangeStream.Source source, long length, String sha256, String md5) {
         static final Body NONE = of(new byte[0]);
 
         static Body of(byte[] bytes) {
@@ -21,7 +23,8 @@ record S3Request(String action, String method, URI url, Map<String, String> head
                         return count;
                     },
                     bytes.length,
-                    S3Signer.hash(bytes));
+                    S3Signer.hash(bytes),
+                    Base64.getEncoder().encodeToString(S3Signer.digest("MD5").digest(bytes)));
         }
     }
 }

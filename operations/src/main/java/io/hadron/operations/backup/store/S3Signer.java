@@ -61,6 +61,9 @@ final class S3Signer {
         headers.put("host", url.getRawAuthority());
         headers.put("x-amz-content-sha256", request.body().sha256());
         headers.put("x-amz-date", time);
+        if (request.method().equals("PUT")) {
+            headers.put("content-md5", request.body().md5());
+        }
         if (session != null) {
             headers.put("x-amz-security-token", session);
         }
@@ -99,12 +102,12 @@ final class S3Signer {
     }
 
     static String hash(byte[] bytes) {
-        return HexFormat.of().formatHex(sha256().digest(bytes));
+        return HexFormat.of().formatHex(digest("SHA-256").digest(bytes));
     }
 
-    static MessageDigest sha256() {
+    static MessageDigest digest(String algorithm) {
         try {
-            return MessageDigest.getInstance("SHA-256");
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

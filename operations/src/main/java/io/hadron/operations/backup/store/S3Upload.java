@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.HexFormat;
 
 /** Collects an object in a temporary file, since its request begins with its length and hash. */
@@ -17,7 +18,8 @@ final class S3Upload implements BackupStore.Upload {
 
     private final Path folder;
     private final Sender sender;
-    private final MessageDigest digest = S3Signer.sha256();
+    private final MessageDigest sha256 = S3Signer.digest("SHA-256");
+    private final MessageDigest md5 = S3Signer.digest("MD5");
     private final FileChannel channel;
 
     S3Upload(Path folder, Sender sender) throws IOException {
@@ -38,7 +40,8 @@ final class S3Upload implements BackupStore.Upload {
 
     @Override
     public void write(ByteBuffer bytes) throws IOException {
-        digest.update(bytes.duplicate());
+        sha256.update(bytes.duplicate());
+        md5.update(bytes.duplicate());
         try {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
@@ -56,7 +59,10 @@ final class S3Upload implements BackupStore.Upload {
     public void commit() throws IOException {
         sender.send(
                 new S3Request.Body(
-                        channel::read, channel.size(), HexFormat.of().formatHex(digest.digest())));
+                        channel::read,
+                        channel.size(),
+                        HexFormat.of().formatHex(sha256.digest()),
+                        Base64.getEncoder().encodeToString(md5.digest())));
     }
 
     @Override

@@ -171,4 +171,15 @@ class S3FaultsTest {
         store.delete("b");
         assertThat(requests).hasSize(20);
     }
+
+    @Test
+    void anUploadHasTheChecksumThatObjectLockDemands() throws IOException {
+        var md5 = new AtomicReference<String>();
+        serve(exchange -> {
+            md5.set(exchange.getRequestHeaders().getFirst("Content-MD5"));
+            answer(200, "").handle(exchange);
+        });
+        store.put("a", "abc".getBytes(UTF_8));
+        assertThat(md5).hasValue("kAFQmDzST7DWlj99KOF/cg==");
+    }
 }
