@@ -6,6 +6,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Json;
 import io.hadron.operations.backup.inspect.PointChoice;
+import io.hadron.operations.backup.restore.GivingUp;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.store.BackupStore;
@@ -57,6 +58,14 @@ final class RestoreCommand extends CliCommand {
             description = "Drop retention.time and retention.size, so that old records stay.")
     private boolean keepAll;
 
+    @Option(names = "--ignore-space", description = "Begin although the disks seem too small.")
+    private boolean ignoreSpace;
+
+    @Option(
+            names = "--give-up",
+            description = "Delete the objects of the unfinished restore with these flags.")
+    private boolean giveUp;
+
     @Override
     protected int run(Session session) {
         RestoreOptions options =
@@ -65,21 +74,33 @@ final class RestoreCommand extends CliCommand {
                         streams.stream().map(session::stream).toList(),
                         as == null ? null : session.stream(as),
                         replicas,
-                        keepAll);
+                        keepAll,
+                        ignoreSpace);
         try (BackupStore store = destination.open(session)) {
-            session.output().object(Restore.run(session, store, options), RestoreCommand::text);
+            if (giveUp) {
+                session.output()
+                        .object(
+                                GivingUp.run(session, store, options),
+                                node -> lines(node, "deleted", " deleted"));
+            } else {
+                session.output().object(Restore.run(session, store, options), RestoreCommand::text);
+            }
         }
         return ExitCode.OK;
     }
 
     private static String text(ObjectNode node) {
-        return Json.texts(node.path("objects")).stream()
-                        .map(object -> object + " restored\n")
-                        .collect(Collectors.joining())
+        return lines(node, "objects", " restored")
                 + "Restored point "
                 + node.path("point").asText()
                 + " of "
                 + node.path("time").asText()
                 + ".\n";
+    }
+
+    private static String lines(ObjectNode node, String field, String outcome) {
+        return Json.texts(node.path(field)).stream()
+                .map(object -> object + outcome + "\n")
+                .collect(Collectors.joining());
     }
 }

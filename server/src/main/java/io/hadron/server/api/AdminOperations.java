@@ -272,9 +272,11 @@ public final class AdminOperations {
     public static final Unary<StatusRequest, StatusResponse> STATUS =
             TABLE.blocking(
                     "STATUS",
-                    Table.unread(StatusRequest.getDefaultInstance()),
+                    StatusRequest.parser(),
                     _ -> CLUSTER_VIEW.or(NODE),
-                    (node, _) -> node.status.status(node.metadata.get()));
+                    (node, call) ->
+                            node.room.addTo(
+                                    node.status.status(node.metadata.get()), call.request()));
 
     public static final Unary<NodeGroupsRequest, NodeGroupsResponse> NODE_GROUPS =
             TABLE.blocking(

@@ -57,6 +57,7 @@ final class Handlers {
     final UserAnswers users;
     final SessionAnswers sessions;
     final StatusAnswers status;
+    final DiskRoom room;
     final NodeAnswers nodes;
     final RebalanceAnswers rebalance;
     final UpgradeAnswers upgrades;
@@ -118,6 +119,7 @@ final class Handlers {
         this.users = new UserAnswers(auth, accessChanges);
         this.sessions = new SessionAnswers(auth, accessChanges);
         this.status = new StatusAnswers(node);
+        this.room = new DiskRoom(config.node().data(), config.storage().fullBelow().bytes());
         this.nodes = new NodeAnswers(node, commands, fresh, status);
         this.rebalance = new RebalanceAnswers(commands, fresh, node.cluster());
         this.upgrades = new UpgradeAnswers(commands, fresh);

@@ -77,12 +77,22 @@ final class ChangeSets {
                                             .distinct()
                                             .toList()),
                     tooFewNodes
-                            ? "add nodes, or restore with fewer replicas, as in --replicas 1"
+                            ? "start or add nodes, or restore with fewer replicas, as in --replicas 1"
                             : problems.getFirst().advice());
         }
     }
 
-    void apply(Admin admin) {
-        sets.forEach(admin::apply);
+    /** Returns true if the cluster has a higher revision of the branch. */
+    boolean isStale(Admin admin, Draft.Branch branch) {
+        return !branch.equals(Draft.Branch.NONE)
+                && admin
+                        .plan(sets.getFirst().withBranch(branch.name(), branch.revision()))
+                        .problems()
+                        .stream()
+                        .anyMatch(problem -> problem.code().equals("STALE_REVISION"));
+    }
+
+    void apply(Admin admin, Draft.Branch branch) {
+        sets.forEach(set -> admin.apply(set.withBranch(branch.name(), branch.revision())));
     }
 }

@@ -84,13 +84,29 @@ final class ClusterObjects {
         return document(ref).path("metadata").path("labels").path(Draft.LABEL).asText();
     }
 
+    /** Returns the objects that this restore has not finished. */
+    List<ObjectRef> staged() {
+        return admin.get(String.join(",", Draft.KINDS), "", "").stream()
+                .map(ObjectInfo::ref)
+                .filter(this::isStaged)
+                .toList();
+    }
+
     /** Explains why these objects cannot be restored. */
     OperationFailure conflict(List<ObjectRef> existing) {
         String names = names(existing) + (existing.size() == 1 ? " exists" : " exist");
+        // A stream can only be deleted together with its groups.
         String delete =
-                "delete the objects first (hadron delete "
-                        + existing.getFirst()
-                        + " --allow-data-loss)";
+                "delete the objects first"
+                        + (existing.size() > MAX_NAMED
+                                ? ""
+                                : existing.stream()
+                                        .map(String::valueOf)
+                                        .collect(
+                                                Collectors.joining(
+                                                        " ",
+                                                        " (hadron delete ",
+                                                        " --allow-data-loss)")));
         String other =
                 existing.stream()
                         .map(this::stagedBy)
@@ -103,8 +119,7 @@ final class ClusterObjects {
                     names + ", from an unfinished restore of another point or with other flags",
                     "repeat that restore with its flags and --at "
                             + other.replaceFirst(" .*", "")
-                            + ", or "
-                            + delete);
+                            + "; add --give-up to delete its objects instead");
         }
         return new OperationFailure(
                 FailureKind.CONFLICT,

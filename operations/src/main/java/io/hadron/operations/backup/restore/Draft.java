@@ -16,7 +16,20 @@ import org.jspecify.annotations.Nullable;
  * @param document the document that the object has in the end
  * @param records the records of a stream; null for other kinds, and for a stream that stays empty
  */
-record Draft(ObjectRef ref, ObjectNode document, boolean paused, @Nullable SavedStream records) {
+record Draft(
+        ObjectRef ref,
+        ObjectNode document,
+        boolean paused,
+        @Nullable SavedStream records,
+        Branch branch) {
+    /** The deployment that manages an object. */
+    record Branch(String name, long revision) {
+        static final Branch NONE = new Branch("", 0);
+    }
+
+    /** No worker has this label. */
+    private static final String NO_WORKER = "hadron-restoring";
+
     /** Marks the objects of an unfinished restore. Its value is the restore's tag. */
     static final String LABEL = "hadron/restoring";
 
@@ -48,7 +61,20 @@ record Draft(ObjectRef ref, ObjectNode document, boolean paused, @Nullable Saved
         if (metadata.path("labels") instanceof ObjectNode labels) {
             labels.remove(LABEL);
         }
-        return new Draft(ref, document, saved.paused(), records);
+        // The point may have been made during another restore.
+        if (document.path("spec") instanceof ObjectNode spec
+                && spec.remove("restore") != null
+                && spec.path("workers").has(NO_WORKER)) {
+            spec.remove("workers");
+        }
+        return new Draft(
+                ref,
+                document,
+                saved.paused(),
+                records,
+                ref.equals(saved.ref())
+                        ? new Branch(saved.branch(), saved.revision())
+                        : Branch.NONE);
     }
 
     static ObjectRef stream(String name) {
@@ -124,7 +150,7 @@ record Draft(ObjectRef ref, ObjectNode document, boolean paused, @Nullable Saved
             spec.put("restore", tag);
         }
         if (is("Connector", "Job")) {
-            spec.putObject("workers").put("hadron-restoring", "unfinished");
+            spec.putObject("workers").put(NO_WORKER, "unfinished");
         }
         return staged;
     }

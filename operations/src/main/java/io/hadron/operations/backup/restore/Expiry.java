@@ -14,9 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the streams whose retention deletes restored records at once. */
+/** Measures the streams, and finds those whose retention deletes restored records at once. */
 final class Expiry implements PointReader.Sink {
     private final Map<Long, Long> oldestMs = new HashMap<>();
     private final Map<PartitionKey, Long> bytes = new HashMap<>();
@@ -60,14 +61,15 @@ final class Expiry implements PointReader.Sink {
             return "retention.time " + time;
         }
         String size = retention.path("size").asText();
-        long largest =
-                IntStream.range(0, stream.partitions().size())
-                        .mapToLong(index ->
-                                bytes.getOrDefault(new PartitionKey(stream.id(), index), 0L))
-                        .max()
-                        .orElse(0);
+        long largest = sizes(stream).max().orElse(0);
         return !size.isEmpty() && largest > DataSize.parse(size).bytes()
                 ? "retention.size " + size
                 : null;
+    }
+
+    /** Returns the bytes of each partition. */
+    LongStream sizes(SavedStream stream) {
+        return IntStream.range(0, stream.partitions().size())
+                .mapToLong(index -> bytes.getOrDefault(new PartitionKey(stream.id(), index), 0L));
     }
 }

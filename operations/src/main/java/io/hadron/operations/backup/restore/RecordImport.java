@@ -117,7 +117,7 @@ final class RecordImport {
     /** Fills the offsets that retention had deleted before the point. */
     private void leadIn(Partition partition, long first) {
         if (partition.sentEnd < first) {
-            for (ByteBuffer batch : CopiedBatches.leadIn(first)) {
+            for (ByteBuffer batch : CopiedBatches.leadIn(first, partition.saved.commonMark())) {
                 if (BatchView.of(batch, 0).baseOffset() >= partition.sentEnd) {
                     send(partition, batch);
                 }

@@ -11,6 +11,7 @@ import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.PointReader;
 import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.operations.backup.format.SavedPoint;
+import io.hadron.operations.backup.format.SavedProgress;
 import io.hadron.operations.backup.format.SavedStream;
 import io.hadron.operations.backup.inspect.PointChoice;
 import io.hadron.operations.backup.inspect.StatusLines;
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 /** The steps of {@code hadron backup restore}. Each step may be repeated. */
 public final class Restore {
     private static final int CALLS_AT_ONCE = 16;
+    private static final int DEFAULT_REPLICAS = 3;
 
     private final Call call;
     private final StatusLines status;
@@ -67,6 +70,10 @@ public final class Restore {
         List<Draft> drafts = scope.drafts();
         var _ = Admission.missing(call, drafts, cluster, tag);
 
+        // The operator should read these before a check of hours.
+        scope.warnings().forEach(this::warn);
+        new Capacity(call.admin(), this::warn).checkNodes(hasKafkaOffsets(drafts));
+
         Expiry expiry = new Expiry();
         PointReader records =
                 PointReader.check(
@@ -75,9 +82,23 @@ public final class Restore {
                         savedStreams(drafts),
                         options.streams().isEmpty(),
                         expiry,
-                        status.step("Checking the backup", -1));
+                        status.step(
+                                "Checking the backup",
+                                options.streams().isEmpty()
+                                        ? chain.stream().mapToLong(Manifest::bytes).sum()
+                                        : -1));
         // The check may have taken hours.
-        ChangeSets missing = Admission.missing(call, drafts, survey(), tag);
+        status.step("Checking the cluster");
+        ClusterObjects now = survey();
+        ChangeSets missing = Admission.missing(call, drafts, now, tag);
+        if (!options.ignoreSpace()) {
+            new Capacity(call.admin(), this::warn)
+                    .checkSpace(
+                            drafts.stream()
+                                    .filter(draft -> now.find(draft.ref()) == null)
+                                    .map(draft -> load(draft, expiry))
+                                    .toList());
+        }
         call.say(
                 "Restoring point "
                         + point.manifest().point()
@@ -86,16 +107,16 @@ public final class Restore {
                         + ": "
                         + Figures.size(records.bytes())
                         + ".");
-        scope.warnings().forEach(this::warn);
         expiry.warnings(drafts, Instant.now()).forEach(this::warn);
         try {
             status.step("Creating the objects");
-            missing.apply(call.admin());
+            missing.apply(call.admin(), Draft.Branch.NONE);
             complete(drafts, records);
         } catch (RuntimeException e) {
             call.say(
                     "The restore is unfinished. To resume it, repeat the command with --at "
-                            + point.manifest().time());
+                            + point.manifest().time()
+                            + ". Add --give-up to delete its objects instead.");
             throw e;
         }
         expiry.warnings(drafts, Instant.now()).forEach(this::warn);
@@ -141,8 +162,36 @@ public final class Restore {
                 .forEach(this::warn);
         // An object that was deleted meanwhile must not come back empty.
         ClusterObjects now = survey();
-        staged.forEach(draft -> now.get(draft.ref()));
-        new ChangeSets(staged, Draft::document).apply(call.admin());
+        drafts.stream().filter(Draft::hasState).forEach(draft -> now.get(draft.ref()));
+        FinalDocuments.apply(
+                call.admin(),
+                drafts.stream().filter(draft -> isOpen(draft, now)).toList(),
+                this::warn);
+    }
+
+    /** An object without state only lacks its branch, unless somebody has changed it meanwhile. */
+    private static boolean isOpen(Draft draft, ClusterObjects cluster) {
+        return draft.hasState()
+                ? cluster.isStaged(draft.ref())
+                : !draft.branch().equals(Draft.Branch.NONE)
+                        && cluster.document(draft.ref()).equals(draft.document())
+                        && cluster.get(draft.ref()).branch().isEmpty();
+    }
+
+    private Capacity.Load load(Draft draft, Expiry sizes) {
+        return new Capacity.Load(
+                savedStreams(List.of(draft)).stream().flatMapToLong(sizes::sizes).sum(),
+                draft.document().at("/spec/replicas").asInt(DEFAULT_REPLICAS));
+    }
+
+    private boolean hasKafkaOffsets(List<Draft> drafts) {
+        Set<Long> streams =
+                savedStreams(drafts).stream().map(SavedStream::id).collect(Collectors.toSet());
+        return options.as() == null
+                && point.contents().progress().stream()
+                        .anyMatch(saved ->
+                                saved.owner() == SavedProgress.Owner.KAFKA_GROUP
+                                        && streams.contains(saved.partition().stream()));
     }
 
     private List<SavedStream> savedStreams(List<Draft> drafts) {

@@ -18,13 +18,24 @@ import org.jspecify.annotations.Nullable;
  * @param as another name for the only stream
  * @param replicas null = as saved
  * @param keepAll whether to drop {@code retention.time} and {@code retention.size}
+ * @param ignoreSpace whether to begin although the disks seem too small
  */
 public record RestoreOptions(
         @Nullable Instant at,
         List<String> streams,
         @Nullable String as,
         @Nullable Integer replicas,
-        boolean keepAll) {
+        boolean keepAll,
+        boolean ignoreSpace) {
+    public RestoreOptions(
+            @Nullable Instant at,
+            List<String> streams,
+            @Nullable String as,
+            @Nullable Integer replicas,
+            boolean keepAll) {
+        this(at, streams, as, replicas, keepAll, false);
+    }
+
     public RestoreOptions {
         streams = List.copyOf(new TreeSet<>(streams));
         if (as != null && streams.size() != 1) {

@@ -1,5 +1,6 @@
 package io.hadron.operations.backup.restore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Owned;
@@ -113,7 +114,12 @@ final class Scope {
         SavedStream records = streams.get(saved);
         Draft draft = Draft.of(target, savedOrDefault(saved), records);
         ObjectNode spec = draft.spec();
-        if (spec.remove("mirror") != null) {
+        JsonNode mirror = spec.remove("mirror");
+        if (mirror != null && mirror.has("restore")) {
+            warnings.add(
+                    saved
+                            + " was being restored at this point, so it may lack records and progress. Choose another point with --at");
+        } else if (mirror != null) {
             warnings.add(
                     saved
                             + " was a mirror. It comes back as an ordinary stream, which copies nothing");
@@ -147,7 +153,9 @@ final class Scope {
                     if (chosen.containsKey(output)) {
                         continue;
                     }
-                    if (cluster.find(output) != null && !cluster.isStaged(output)) {
+                    if (cluster.find(output) != null
+                            && !cluster.isStaged(output)
+                            && !feedsStaged(output)) {
                         warnings.add(
                                 output
                                         + " exists and stays as it is. "
@@ -169,6 +177,13 @@ final class Scope {
                 }
             }
         }
+    }
+
+    /** An interrupted last step may have finished a stream, and not its readers. */
+    private boolean feedsStaged(ObjectRef stream) {
+        return cluster.isPromoted(stream)
+                && readers.getOrDefault(stream, List.of()).stream()
+                        .anyMatch(reader -> cluster.isStaged(reader.ref()));
     }
 
     private void addOthers(boolean everything) {

@@ -1,0 +1,74 @@
+package io.hadron.operations.backup.restore;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.BadFile;
+import io.hadron.operations.backup.format.Catalog;
+import io.hadron.operations.backup.format.ChainCheck;
+import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.inspect.PointChoice;
+import io.hadron.operations.backup.inspect.StatusLines;
+import io.hadron.operations.backup.store.BackupStore;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Gatherers;
+
+/**
+ * Deletes the objects of an unfinished restore. Reads no pack, since damage may have stopped the
+ * restore.
+ */
+public final class GivingUp {
+    private static final int MAX_OBJECTS = 9_000;
+
+    private GivingUp() {}
+
+    public static ObjectNode run(Call call, BackupStore store, RestoreOptions options) {
+        try (var _ = new StatusLines(call::say, "Giving up the restore")) {
+            ChainCheck chain = PointChoice.choose(Catalog.read(store), options.at(), call::say);
+            BadFile bad = chain.badManifest(chain.chain().last());
+            if (bad != null) {
+                throw bad.failure();
+            }
+            Manifest point = chain.manifests().getLast();
+            Admission.checkCaller(call);
+            List<ObjectRef> staged =
+                    unused(new ClusterObjects(call.admin(), options.tag(point)), point);
+            staged.stream()
+                    .gather(Gatherers.windowFixed(MAX_OBJECTS))
+                    .forEachOrdered(some -> call.admin().delete(some, true));
+            ObjectNode json =
+                    Json.object().put("point", point.point()).put("time", point.time().toString());
+            staged.stream().map(String::valueOf).forEach(json.putArray("deleted")::add);
+            return json;
+        }
+    }
+
+    /** Returns each object before those that it needs. */
+    private static List<ObjectRef> unused(ClusterObjects cluster, Manifest point) {
+        List<ObjectRef> staged = cluster.staged();
+        if (staged.isEmpty()) {
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
+                    "there is no unfinished restore of point "
+                            + point.point()
+                            + " with these flags",
+                    "use the flags of that restore, and --at with the time in the label "
+                            + Draft.LABEL);
+        }
+        // The last step may have taken the label from all promoted streams.
+        if (staged.stream().noneMatch(ref -> cluster.document(ref).path("spec").has("mirror"))
+                || staged.stream().anyMatch(cluster::isPromoted)) {
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    "the restored streams are writable, and may have new records",
+                    "finish the restore without --give-up, or use hadron delete");
+        }
+        return staged.stream()
+                .sorted(Comparator.comparingInt(ref -> -Draft.KINDS.indexOf(ref.kind())))
+                .toList();
+    }
+}
