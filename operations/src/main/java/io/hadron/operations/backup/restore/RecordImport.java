@@ -30,6 +30,9 @@ final class RecordImport {
     private static final long WINDOW_BYTES = 16 << 20;
     private static final int WINDOW_REQUESTS = 512;
 
+    /** A node refuses more than 256 requests for metadata, of all clients together. */
+    private static final int LOOKUPS_AT_ONCE = 16;
+
     /** A small slice would keep the whole range alive that was read with it. */
     private static final int COPIED_BYTES = 256 << 10;
 
@@ -60,6 +63,9 @@ final class RecordImport {
         for (Mirror mirror : mirrors) {
             // The client may remember a deleted stream of this name.
             await(new Sent(copies.stream(mirror.name()).thenApply(SourceStream::id), 0, _ -> {}));
+            if (window.size() >= LOOKUPS_AT_ONCE) {
+                awaitOldest();
+            }
             SavedStream saved = mirror.saved();
             for (int index = 0; saved != null && index < saved.partitions().size(); index++) {
                 partitions.put(
