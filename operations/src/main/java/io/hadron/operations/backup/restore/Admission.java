@@ -5,9 +5,12 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.CallerDescription;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import io.hadron.operations.RenderedYaml;
 import io.hadron.proto.ErrorCode;
 import java.util.List;
+import java.util.Set;
 
 /** Refuses a restore that the cluster cannot take. Changes nothing. */
 final class Admission {
@@ -56,5 +59,25 @@ final class Admission {
                         draft -> draft.staged(tag));
         missing.check(call.admin());
         return missing;
+    }
+
+    /** A Kafka group with members takes no offsets, and no later command could bring them back. */
+    static void checkIdle(Call call, Set<String> kafkaGroups) {
+        if (kafkaGroups.isEmpty()) {
+            return;
+        }
+        List<String> busy =
+                call.admin().kafkaGroups().list("").groups().stream()
+                        .filter(group ->
+                                kafkaGroups.contains(group.id()) && !group.members().isEmpty())
+                        .map(group -> "kafka:" + group.id())
+                        .toList();
+        if (!busy.isEmpty()) {
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    "a group with members cannot get its saved offsets: "
+                            + ClusterObjects.names(busy),
+                    "stop those consumers until the restore has ended, or restore only records with --as");
+        }
     }
 }

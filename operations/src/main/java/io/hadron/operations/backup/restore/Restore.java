@@ -69,10 +69,12 @@ public final class Restore {
         Scope scope = new Scope(point, options, cluster);
         List<Draft> drafts = scope.drafts();
         var _ = Admission.missing(call, drafts, cluster, tag);
+        Set<String> kafkaGroups = kafkaGroups(drafts, cluster);
+        Admission.checkIdle(call, kafkaGroups);
 
         // The operator should read these before a check of hours.
         scope.warnings().forEach(this::warn);
-        new Capacity(call.admin(), this::warn).checkNodes(hasKafkaOffsets(drafts));
+        new Capacity(call.admin(), this::warn).checkNodes(!kafkaGroups.isEmpty());
 
         Expiry expiry = new Expiry();
         PointReader records =
@@ -136,11 +138,7 @@ public final class Restore {
                 streams.stream()
                         .filter(stream -> !cluster.isPromoted(Draft.stream(stream.name())))
                         .toList();
-        Readers readers =
-                new Readers(
-                        call,
-                        cluster,
-                        options.as() == null ? point.contents().progress() : List.of());
+        Readers readers = new Readers(call, cluster, progress());
         if (!mirrors.isEmpty()) {
             new RecordImport(
                             call.client(),
@@ -148,7 +146,7 @@ public final class Restore {
                             status.step("Restoring records", records.bytes()))
                     .run(records);
             status.step("Restoring progress");
-
+            Admission.checkIdle(call, kafkaGroups(staged, cluster));
             each(mirrors, mirror -> readers.install(mirror).forEach(this::warn));
             // Before the progress, groups would count the trimmed offsets as lost.
             each(mirrors, this::trim);
@@ -184,14 +182,23 @@ public final class Restore {
                 draft.document().at("/spec/replicas").asInt(DEFAULT_REPLICAS));
     }
 
-    private boolean hasKafkaOffsets(List<Draft> drafts) {
+    /** Returns the Kafka groups whose offsets are still to be installed. */
+    private Set<String> kafkaGroups(List<Draft> drafts, ClusterObjects cluster) {
         Set<Long> streams =
-                savedStreams(drafts).stream().map(SavedStream::id).collect(Collectors.toSet());
-        return options.as() == null
-                && point.contents().progress().stream()
-                        .anyMatch(saved ->
-                                saved.owner() == SavedProgress.Owner.KAFKA_GROUP
-                                        && streams.contains(saved.partition().stream()));
+                drafts.stream()
+                        .filter(draft -> draft.is("Stream") && !cluster.isPromoted(draft.ref()))
+                        .flatMap(draft -> Stream.ofNullable(draft.records()))
+                        .map(SavedStream::id)
+                        .collect(Collectors.toSet());
+        return progress().stream()
+                .filter(saved -> saved.owner() == SavedProgress.Owner.KAFKA_GROUP)
+                .filter(saved -> streams.contains(saved.partition().stream()))
+                .map(SavedProgress::name)
+                .collect(Collectors.toSet());
+    }
+
+    private List<SavedProgress> progress() {
+        return options.as() == null ? point.contents().progress() : List.of();
     }
 
     private List<SavedStream> savedStreams(List<Draft> drafts) {

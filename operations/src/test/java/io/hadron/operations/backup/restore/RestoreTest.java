@@ -239,6 +239,10 @@ class RestoreTest {
                             : orders.path("spec").has("mirror") ? "mirror" : "promoted");
             if (!orders.isEmpty()) {
                 assertRefused(call, store, only(ORDERS), "from an unfinished restore");
+                if (!orders.path("spec").has("mirror")) {
+                    assertThatThrownBy(() -> GivingUp.run(call, store, ALL))
+                            .hasMessageContaining("may have new records");
+                }
                 Restore.run(call, store, ALL);
                 assertRestored();
                 deleteAll();
@@ -262,6 +266,11 @@ class RestoreTest {
         String firstPack = store.files.firstKey();
         store.isUnreadable =
                 file -> file.equals(firstPack) && !admin.get("Stream", "shop", "").isEmpty();
+        assertThatThrownBy(() -> Restore.run(call, store, ALL)).hasMessageContaining(firstPack);
+        assertThatThrownBy(() -> GivingUp.run(call, store, only(ORDERS)))
+                .hasMessageContaining("no unfinished restore");
+        GivingUp.run(call, store, ALL);
+        assertThat(admin.get("Stream,Group,Pipeline,Connector,Job,Plugin", "shop", "")).isEmpty();
         assertThatThrownBy(() -> Restore.run(call, store, ALL)).hasMessageContaining(firstPack);
         assertThatThrownBy(() -> HADRON.publish(ORDERS, Event.record("k", "early")))
                 .hasMessageContaining("READ_ONLY_MIRROR");
