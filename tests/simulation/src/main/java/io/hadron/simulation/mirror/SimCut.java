@@ -76,7 +76,12 @@ final class SimCut {
                 }
                 hold(false);
             }
-            case COPY -> logs.forEach((partition, log) -> copy(partition, log));
+            case COPY -> {
+                cut.confirm(survey.get());
+                if (cut.flaw() == null) {
+                    logs.forEach(this::copy);
+                }
+            }
             case CHECK -> {
                 end(cut.check(survey.get()));
                 return;
