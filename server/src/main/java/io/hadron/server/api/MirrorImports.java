@@ -3,6 +3,8 @@ package io.hadron.server.api;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ImportRequest;
 import io.hadron.proto.wire.ImportResponse;
 
@@ -34,6 +36,12 @@ public final class MirrorImports {
         StreamController partition = lookup.partition(request.getGroup());
         Payload batches = input.payload();
         if (batches.size() > 0) {
+            // The check unpacks every batch on an event loop, so only a restore may cause it.
+            if (!byLink && !(partition.spec().mirror() instanceof MirrorSpec.Restored)) {
+                throw new RequestFailure(
+                        ErrorCode.IMPORT_REFUSED,
+                        partition.place().name() + " is not being restored, or was promoted");
+            }
             checks.checkCopied(batches.bytes());
         }
         partition

@@ -329,6 +329,7 @@ class MirrorClientsTest {
 
             assertThat(publisher.publish(event).offset()).isEqualTo(1);
             assertImportFails(mirror, CopiedBatches.gap(2, 3, 0), ErrorCode.IMPORT_REFUSED);
+            assertImportFails(mirror, ByteBuffer.allocate(70), ErrorCode.IMPORT_REFUSED);
         }
     }
 
