@@ -3,7 +3,9 @@ package io.hadron.control.compaction;
 import static io.hadron.control.compaction.TrioCopy.after;
 import static io.hadron.control.compaction.TrioCopy.copy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.google.protobuf.ByteString;
 import io.hadron.control.stream.CopyWindow;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
@@ -263,5 +265,22 @@ class ContinuityTest {
         assertThat(copy(source, mirror)).isEqualTo("COPY_STALE");
         assertThat(copy(source, late)).isEqualTo("proven");
         assertThat(new TrioClient(late).records(3)).containsExactly("2 b=1", "4 c=1");
+    }
+
+    @Test
+    void aMalformedRequestGetsNoBatches() {
+        client.publish("a=1", "b=1");
+        copy(source, mirror);
+
+        for (var bad :
+                List.of(
+                        after(mirror).setFrom(-1),
+                        after(mirror).setFrom(4),
+                        after(mirror).setProof(ByteString.copyFromUtf8("proof")))) {
+            assertThatIllegalArgumentException().isThrownBy(() -> new TrioCopy(source, bad));
+        }
+        assertThat(new TrioCopy(source, after(mirror).setFrom(2)).result)
+                .isEqualTo("COPY_DIVERGED");
+        assertThat(new TrioCopy(source, after(mirror).setFrom(0).setUntil(-1)).parts).isEmpty();
     }
 }
