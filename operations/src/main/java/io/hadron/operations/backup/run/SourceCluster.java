@@ -1,15 +1,18 @@
 package io.hadron.operations.backup.run;
 
+import io.hadron.client.HadronException;
 import io.hadron.client.internal.admin.BackupCalls;
 import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.compaction.Marks;
 import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
+import io.hadron.proto.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +25,20 @@ import java.util.Map;
 record SourceCluster(Call call, BackupCalls calls, String id, List<String> selection) {
     static SourceCluster of(Call call, List<String> selection) {
         BackupCalls calls = BackupCalls.of(call.admin());
-        return new SourceCluster(call, calls, calls.survey(selection, false).cluster(), selection);
+        try {
+            return new SourceCluster(
+                    call, calls, calls.survey(selection, false).cluster(), selection);
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.UNKNOWN_METHOD) {
+                throw e;
+            }
+            throw new OperationFailure(
+                    FailureKind.FAILED,
+                    "the cluster is too old for backups, which need feature level "
+                            + FeatureLevel.MIRRORS,
+                    "upgrade all nodes, then run hadron cluster upgrade. Until then, copy the data directories of stopped nodes",
+                    e);
+        }
     }
 
     BackupSurvey survey(boolean withDocuments) {
