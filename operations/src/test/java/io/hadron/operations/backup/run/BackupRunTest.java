@@ -163,6 +163,19 @@ class BackupRunTest {
     }
 
     @Test
+    void aPointNamesTheBranchOfADocument() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "deployed", "");
+        rig.admin()
+                .apply(
+                        ChangeSet.of("test", "{kind: Stream, metadata: {name: deployed}, spec: {}}")
+                                .withBranch("main", 42));
+        assertThat(rig.contents(rig.point()).documents())
+                .filteredOn(document -> document.branch().equals("main"))
+                .extracting(SavedDocument::revision)
+                .containsExactly(42L);
+    }
+
+    @Test
     void everyPointHasWholeTransactions() throws Exception {
         BackupRig rig = new BackupRig(node.client, "whole", "partitions: 4");
         AtomicBoolean stop = new AtomicBoolean();
