@@ -109,5 +109,5 @@ function Comparison(promotion) {
         <${Table} label="May repeat" columns=${REPEATS} rows=${repeats}
           rowKey=${(/** @type {Group} */ row) => `${row.group} ${row.stream}`} />
       </div>`}
-    <${Notes} notes=${warnings} />`;
+    <${Notes} notes=${warnings.map(sentence)} />`;
 }
