@@ -24,6 +24,7 @@ import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedProgress;
 import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.operations.backup.inspect.StatusLines;
 import io.hadron.testkit.LocalHadron;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,6 +174,27 @@ class BackupRunTest {
                 .filteredOn(document -> document.branch().equals("main"))
                 .extracting(SavedDocument::revision)
                 .containsExactly(42L);
+    }
+
+    @Test
+    void aGroupThatIsNewerThanTheSurveyIsLeftOut() {
+        BackupRig rig = new BackupRig(node.client, "joined", "");
+        SourceCluster source = SourceCluster.of(rig, rig.plan.streams());
+        BackupSurvey survey = source.survey(true);
+        rig.admin()
+                .apply(
+                        ChangeSet.of(
+                                "test",
+                                "{kind: Group, metadata: {name: newer}, spec: {stream: joined}}"));
+        try (PointWriter writer = new PointWriter(rig.store, survey.cluster(), 1, null);
+                StatusLines status = new StatusLines(rig::say, "")) {
+            PointCopy records = new PointCopy(rig, writer, null, true, status);
+            Contents saved =
+                    await().atMost(rig.timeout())
+                            .ignoreExceptionsInstanceOf(HadronException.class)
+                            .until(() -> new CutAttempt(source, survey, records).run(), _ -> true);
+            assertThat(saved.progress()).isEmpty();
+        }
     }
 
     @Test
