@@ -134,6 +134,9 @@ public final class PointWriter implements AutoCloseable {
         Manifest manifest = ManifestCodec.decode(name, ByteBuffer.wrap(bytes));
         // A run that has taken the lock meanwhile has removed these packs.
         StoreCalls.run(store::lock);
+        // Some services give a lost lock back. The open mark is gone in that case too.
+        StoreCalls.run(() ->
+                store.read(FileName.open(lineage.chain(), lineage.point(), run), 0, 1).close());
         // A write that fails may still have stored the manifest.
         keepFiles = true;
         put(name, bytes);

@@ -227,4 +227,16 @@ class DamagedBackupTest {
         assertThatThrownBy(() -> checked.read(_ -> 0, (_, _) -> {}, _ -> {}))
                 .hasMessageContaining(file + " is damaged");
     }
+
+    @Test
+    void aRunWhoseFilesAnotherRunHasRemovedWritesNoManifest() {
+        Points points = Points.sample("a");
+        assertThatThrownBy(() ->
+                        points.point(_ -> {
+                            Catalog.read(points.store).removeLeftovers();
+                            return List.of(Points.range(0, 6));
+                        }))
+                .hasMessageContaining(".open is missing");
+        assertThat(verify(points.store).json().path("points").asInt()).isEqualTo(5);
+    }
 }

@@ -131,6 +131,7 @@ class PointReaderTest {
                 return Collections.nCopies(100, Points.range(0, offset + 1));
             });
         }
+        points.store.reads.set(0);
         List<ObjectNode> rows = Inspection.list(points.store, _ -> {}).json();
         assertThat(rows.getLast().path("bytes").asLong())
                 .isLessThan(rows.get(1).path("bytes").asLong() + 50);
