@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UsageTest {
     @Test
-    void helpListsWhatThereIsAndNothingThatComesLater() {
+    void helpListsTheCommands() {
         CliRun help = CliRun.offline().run("--help");
         assertThat(help.code()).isZero();
         assertThat(help.err()).isEmpty();
@@ -44,12 +44,11 @@ class UsageTest {
                         "tx",
                         "pipeline",
                         "topic",
+                        "link",
+                        "backup",
                         "package",
                         "test")) {
             assertThat(help.out()).containsPattern("(?m)^    " + command + " +[A-Z]");
-        }
-        for (String later : List.of("backup")) {
-            assertThat(help.out()).doesNotContainPattern("(?m)^    " + later + " ");
         }
     }
 
