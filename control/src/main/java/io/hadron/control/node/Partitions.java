@@ -28,6 +28,7 @@ public final class Partitions {
     private final Map<Long, ConsumerController> consumersByGroup = new ConcurrentHashMap<>();
     private final Map<Long, ConsumerController> consumersByPartition = new ConcurrentHashMap<>();
     private final Map<Long, TransactionController> transactions = new ConcurrentHashMap<>();
+    private volatile boolean diskFull;
 
     /** The default limits of a partition, with the node's maximum batch size. */
     public static PartitionLimits limits(int largestBatch) {
@@ -43,6 +44,15 @@ public final class Partitions {
     void add(StreamController controller) {
         byGroup.put(controller.log().group(), controller);
         bySlot.put(slot(controller), controller);
+        controller.setDiskFull(diskFull);
+    }
+
+    /**
+     * Tells the open partitions, and those that open later, whether the disk is full. Any thread.
+     */
+    public void setDiskFull(boolean full) {
+        diskFull = full;
+        all().forEach(each -> each.shard().execute(() -> each.setDiskFull(diskFull)));
     }
 
     void remove(StreamController controller) {

@@ -315,7 +315,6 @@ public final class HadronNode implements AutoCloseable {
     }
 
     private void serve(GatedHandler gate) {
-        partitions.all().forEach(space::tell);
         gate.open();
         if (kafka != null) {
             kafka.serve();
@@ -325,12 +324,7 @@ public final class HadronNode implements AutoCloseable {
     private void startHousekeeping(NodeStorage storage) {
         parts.undoWith(
                 Housekeeping.start(
-                        config.storage(),
-                        storage.store(),
-                        partitions,
-                        space,
-                        storage.timer(),
-                        metrics));
+                        config.storage(), storage.store(), partitions, storage.timer(), metrics));
     }
 
     private void sampleGroups(NodeIdentity identity, @Nullable NettyPeerNetwork peers, Api api) {

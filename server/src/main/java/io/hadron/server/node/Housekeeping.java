@@ -26,14 +26,12 @@ final class Housekeeping implements Runnable {
 
     private final Store store;
     private final Partitions partitions;
-    private final SpaceWatch space;
     private final Cleaner cleaner;
 
-    Housekeeping(Store store, Partitions partitions, SpaceWatch space, Cleaner cleaner) {
+    Housekeeping(Store store, Partitions partitions, Cleaner cleaner) {
         this.cleaner = cleaner;
         this.store = store;
         this.partitions = partitions;
-        this.space = space;
     }
 
     /**
@@ -45,12 +43,11 @@ final class Housekeeping implements Runnable {
             StoreConfig config,
             Store store,
             Partitions partitions,
-            SpaceWatch space,
             ScheduledExecutorService timer,
             BrokerMetrics metrics) {
         CleanerThread cleaning = new CleanerThread(config.compactRate(), metrics);
         timer.scheduleWithFixedDelay(
-                new Housekeeping(store, partitions, space, cleaning.cleaner()),
+                new Housekeeping(store, partitions, cleaning.cleaner()),
                 FIRST_MS,
                 config.retentionInterval().toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -96,7 +93,6 @@ final class Housekeeping implements Runnable {
         for (StreamController partition : partitions.subList(from, to)) {
             partition.enforceRetention();
             cleaner.check(partition);
-            space.tellNow(partition); // the partition may have been opened after the last change
         }
         if (to < partitions.size()) {
             shard.execute(

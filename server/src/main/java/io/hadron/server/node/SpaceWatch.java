@@ -1,7 +1,6 @@
 package io.hadron.server.node;
 
 import io.hadron.control.node.Partitions;
-import io.hadron.control.stream.StreamController;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreObserver;
 import org.slf4j.Logger;
@@ -13,7 +12,6 @@ final class SpaceWatch implements StoreObserver {
 
     private final StoreObserver next;
     private final Partitions partitions;
-    private volatile boolean full;
 
     /**
      * @param next receives all events, too
@@ -26,7 +24,6 @@ final class SpaceWatch implements StoreObserver {
     @Override
     public void spaceChanged(SpaceState now, long freeBytes) {
         next.spaceChanged(now, freeBytes);
-        full = now == SpaceState.FULL;
         switch (now) {
             case OK -> LOG.info("the disk has room again: {} MiB free", freeBytes >> 20);
             case LOW -> LOG.warn("the disk is getting full: {} MiB free", freeBytes >> 20);
@@ -35,17 +32,7 @@ final class SpaceWatch implements StoreObserver {
                             "the disk is full: {} MiB free; producers are refused, and copies on this node fall behind",
                             freeBytes >> 20);
         }
-        partitions.all().forEach(this::tell);
-    }
-
-    /** Tells a partition whether the disk is full. Any thread. */
-    void tell(StreamController partition) {
-        partition.shard().execute(() -> tellNow(partition));
-    }
-
-    /** As {@link #tell}, on the partition's shard. */
-    void tellNow(StreamController partition) {
-        partition.setDiskFull(full);
+        partitions.setDiskFull(now == SpaceState.FULL);
     }
 
     @Override

@@ -85,6 +85,19 @@ class DiskFullTest {
         }
     }
 
+    @Test
+    void aStreamThatIsCreatedOnAFullDiskTakesNoRecord() throws Exception {
+        try (RealNode node = node().set("HADRON_STORAGE_RETENTION_INTERVAL", "1h").start();
+                HadronClient client = HadronClient.connect(node.url())) {
+            Streams.apply(client, "{kind: Stream, metadata: {name: big}}");
+            awaitFull(node, client, disk.root().resolve("filler"));
+
+            Streams.apply(client, "{kind: Stream, metadata: {name: late}}");
+
+            assertThat(fill(node, Streams.controlGroup(client, "late", 0))).isZero();
+        }
+    }
+
     /** The node may still be giving room back: that is taken as well. */
     private void awaitFull(RealNode node, HadronClient client, Path filler) {
         await("full again")
