@@ -93,6 +93,8 @@ final class CommandFacts {
         Class<?> type = argument.auxiliaryTypes()[0];
         if (type.isEnum()) {
             for (Object word : type.getEnumConstants()) {
+                // Picocli accepts both the name of a constant and its text.
+                facts.add(name + "/" + ((Enum<?>) word).name());
                 facts.add(name + "/" + word);
             }
         }
