@@ -127,6 +127,12 @@ final class OutputFacts implements AutoCloseable {
         run("node uncordon", 0, "1");
         run("node set", 0, "1", "--zone", "a");
         run("context list", 0);
+        String backup = folder.resolve("backup").toString();
+        run("backup run", 0, backup);
+        run("backup list", 0, backup);
+        run("backup verify", 0, backup);
+        run("backup restore", 0, backup, "--stream", "orders", "--as", "old");
+        run("backup restore", 4, backup, "--stream", "orders");
         run("delete", 4, "Group/shop/billing");
         run("delete", 0, "Group/shop/billing", "--allow-data-loss", "Group/shop/billing");
         run("cluster audit", 0);
