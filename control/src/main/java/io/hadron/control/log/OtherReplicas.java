@@ -2,13 +2,15 @@ package io.hadron.control.log;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicationInput.Designated;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** The other nodes that have, or are getting, a copy of a log. Shard thread only. */
 final class OtherReplicas {
-    private final Set<NodeId> nodes = new TreeSet<>();
+    /** Sorted. A list takes less heap than a set, and each idle partition has one. */
+    private List<NodeId> nodes = List.of();
 
     /** Adopts the nodes of a designation, after it has passed each new one to {@code joining}. */
     void update(Designated designation, NodeId self, Consumer<NodeId> joining) {
@@ -21,11 +23,10 @@ final class OtherReplicas {
                 joining.accept(node);
             }
         }
-        nodes.clear();
-        nodes.addAll(now);
+        nodes = List.copyOf(now);
     }
 
-    Set<NodeId> nodes() {
+    List<NodeId> nodes() {
         return nodes;
     }
 

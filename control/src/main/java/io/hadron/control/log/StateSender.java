@@ -7,9 +7,8 @@ import io.hadron.core.replication.ReplicationEffect.ReadState;
 import io.hadron.core.replication.ReplicationEffect.SendState;
 import io.hadron.core.replication.ReplicationInput;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +32,7 @@ final class StateSender {
     private final LogServices services;
 
     /** Nodes that wait for a state or are receiving it. */
-    private final Set<NodeId> asked = new HashSet<>();
+    private final List<NodeId> asked = new ArrayList<>();
 
     private @Nullable StateCopy running;
 
@@ -50,7 +49,8 @@ final class StateSender {
 
     void read(ReadState read) {
         StateCopy now = running;
-        if (asked.add(read.to())) {
+        if (!asked.contains(read.to())) {
+            asked.add(read.to());
             begin(read);
         } else if (now != null && now.question.to().equals(read.to())) {
             if (now.cancelled) {
