@@ -110,7 +110,7 @@ record LinkAnswers(LinkHost host, NodeLinks links) implements LinkDesk {
                                             + ": "
                                             + why.problem())
                             .setAdvice(
-                                    "Check the source, the link's url, and its credentials on each node.")
+                                    "Check the source, the link's url, and the files token and ca.pem on each node.")
                             .build());
         }
     }

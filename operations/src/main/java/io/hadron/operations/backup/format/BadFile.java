@@ -58,7 +58,7 @@ public final class BadFile extends RuntimeException {
         String advice =
                 switch (reason) {
                     case MISSING, DAMAGED ->
-                            "put the file back from a copy; hadron backup verify lists the affected points, and --at chooses another one";
+                            "put the file back from a copy, or choose with --at a point that verify does not list as affected";
                     case FOREIGN ->
                             "a destination holds the backups of one cluster and nothing else: check DEST, or move the file away";
                     case NEWER -> "use the version of Hadron that wrote it, or a newer one";
