@@ -285,12 +285,20 @@ public final class FailureJudge {
     }
 
     private boolean mostSee(Member member) {
-        int seen = 0;
-        for (Member witness : witnesses(member)) {
-            boolean says = link(witness.node(), member.node()) == Link.UP;
-            seen += says && isReached(witness.node()) ? 1 : 0;
+        List<Member> up = witnesses(member);
+        List<Member> asked = up.stream().filter(node -> isReached(node.node())).toList();
+        int needed = GroupPair.majority(up.size());
+        if (asked.size() < needed) {
+            // The nodes that are up may all have failed while the lost ones returned. Without the
+            // word of the lost ones, no node would ever be back.
+            asked =
+                    members.values().stream()
+                            .filter(node -> !node.equals(member) && isReached(node.node()))
+                            .toList();
+            needed = GroupPair.majority(asked.size());
         }
-        return seen >= GroupPair.majority(witnesses(member).size());
+        return asked.stream().filter(node -> link(node.node(), member.node()) == Link.UP).count()
+                >= needed;
     }
 
     private List<Member> witnesses(Member member) {

@@ -127,6 +127,38 @@ class FailureJudgeTest {
                 .containsExactly(depose(3));
     }
 
+    /** Found by seed 68776 of the simulator with mirrors: all nodes stayed down for ever. */
+    @Test
+    void lostNodesAreBackAfterTheLastOtherNodeHasDied() {
+        down.addAll(List.of(1, 2, 3));
+        cluster(3);
+        sees(1, 3, Link.GONE);
+        sees(2, 3, Link.GONE);
+
+        assertThat(after(500))
+                .containsExactly(new Restore(new NodeId(1), 7), new Restore(new NodeId(2), 7));
+    }
+
+    @Test
+    void lostNodesAreBackWhileMostOtherNodesAreSilent() {
+        down.addAll(List.of(2, 3));
+        cluster(5);
+        for (int reporter = 1; reporter <= 3; reporter++) {
+            sees(reporter, 4, Link.LOST);
+            sees(reporter, 5, Link.LOST);
+        }
+
+        assertThat(after(500))
+                .containsExactly(new Restore(new NodeId(2), 7), new Restore(new NodeId(3), 7));
+        down.clear();
+        assertThat(members())
+                .containsExactly(
+                        new Depose(
+                                List.of(
+                                        new LostNode(new NodeId(4), 7),
+                                        new LostNode(new NodeId(5), 7))));
+    }
+
     @Test
     void oneRefusedPathDeposesNobody() {
         for (int nodes = 3; nodes <= 5; nodes++) {
