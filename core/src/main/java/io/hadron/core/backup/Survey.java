@@ -60,7 +60,7 @@ public record Survey(
     }
 
     /**
-     * Whether a cut of this schema is still whole at a later survey. A point simply lacks new
+     * True if a cut of this schema is still whole at a later survey. A point simply lacks new
      * groups, pipelines, connectors and jobs. But a new shared stream may have the results of a
      * saved ack, or decide commits that were not held.
      */

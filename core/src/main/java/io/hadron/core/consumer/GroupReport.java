@@ -117,12 +117,12 @@ public final class GroupReport {
         return below.isEmpty() ? Math.max(from, group.head()) : below.first();
     }
 
-    /** Whether the message is unfinished, and only its record tells if it is delayed. */
+    /** True if the message is unfinished, and only its record tells if it is delayed. */
     public boolean isUnscreened(long offset) {
         return group.heldBack().isUnscreened(offset, group.head());
     }
 
-    /** Whether the group knows the message as delayed. */
+    /** True if the group knows the message as delayed. */
     public boolean isDelayed(long offset) {
         return group.heldBack().isDelayed(offset);
     }
