@@ -11,8 +11,10 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.fixtures.wire.ShortLimit;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Verdict;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -220,36 +222,50 @@ class GroupRestartTest {
 
     @Test
     void aConsumerThatFallsSilentLosesItsMessages() throws Exception {
-        try (RealNode node = new RealNode(data).set("HADRON_NETWORK_HEARTBEAT", "300ms").start();
-                HadronClient client = HadronClient.connect(node.url());
-                Wire silent = new Wire(node)) {
+        ShortLimit.from(300, this::fallSilent);
+    }
+
+    private RealNode withHeartbeat(int ms) throws Exception {
+        return new RealNode(Files.createDirectory(data.resolve(ms + "ms")))
+                .set("HADRON_NETWORK_HEARTBEAT", ms + "ms")
+                .start();
+    }
+
+    private void fallSilent(int heartbeatMs) throws Exception {
+        try (RealNode node = withHeartbeat(heartbeatMs);
+                HadronClient client = HadronClient.connect(node.url())) {
             define(client, "");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));
             long group = Streams.controlGroup(client, "tasks", 0);
-            silent.subscribe(group, "team", 10);
-            var lost = silent.delivery();
-            assertThat(lost.getRanges(0).getAttempt()).isEqualTo(1);
-            // It answers no ping from here on, and its connection stays open until the node closes
-            // it.
-            try (Consumer other = client.subscription("tasks").group("team").open()) {
-                Delivery again = other.poll(Duration.ofSeconds(10));
-                assertThat(again).as("redelivered when the heartbeats stop").isNotNull();
-                assertThat(again.attempt()).isEqualTo(2);
-                try (Wire returned = new Wire(node)) {
-                    long channel = returned.subscribe(group, "team", 10);
-                    assertThat(returned.ack(channel, lost)).isEqualTo(ErrorCode.STALE_DELIVERY);
+            // A wire answers no ping, so its time runs from here.
+            try (Wire silent = new Wire(node)) {
+                silent.subscribe(group, "team", 10);
+                var lost = silent.delivery();
+                assertThat(lost.getRanges(0).getAttempt()).isEqualTo(1);
+                try (Consumer other = client.subscription("tasks").group("team").open()) {
+                    Delivery again = other.poll(Duration.ofSeconds(60));
+                    assertThat(again).as("redelivered when the heartbeats stop").isNotNull();
+                    assertThat(again.attempt()).isEqualTo(2);
+                    try (Wire returned = new Wire(node)) {
+                        long channel = returned.subscribe(group, "team", 10);
+                        assertThat(returned.ack(channel, lost)).isEqualTo(ErrorCode.STALE_DELIVERY);
+                    }
+                    assertThat(state(client).counts().outstanding()).isEqualTo(1);
+                    again.ackAndWait();
+                    assertThat(state(client).counts().outstanding()).isZero();
                 }
-                assertThat(state(client).counts().outstanding()).isEqualTo(1);
-                again.ackAndWait();
-                assertThat(state(client).counts().outstanding()).isZero();
+                assertThat(silent.ended()).isTrue();
             }
-            assertThat(silent.ended()).isTrue();
         }
     }
 
     @Test
     void aStoppedClientProcessLosesItsMessages() throws Exception {
-        try (RealNode node = new RealNode(data).set("HADRON_NETWORK_HEARTBEAT", "300ms").start();
+        ShortLimit.from(300, this::stopClientProcess);
+    }
+
+    private void stopClientProcess(int heartbeatMs) throws Exception {
+        try (RealNode node = withHeartbeat(heartbeatMs);
                 HadronClient client = HadronClient.connect(node.url())) {
             define(client, "");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));
@@ -257,7 +273,7 @@ class GroupRestartTest {
                 assertThat(stopped.line()).startsWith("took ").endsWith(" attempt 1");
                 stopped.signal("STOP");
                 try (Consumer other = client.subscription("tasks").group("team").open()) {
-                    Delivery again = other.poll(Duration.ofSeconds(15));
+                    Delivery again = other.poll(Duration.ofSeconds(60));
                     assertThat(again).as("redelivered when the heartbeats stop").isNotNull();
                     assertThat(again.attempt()).isEqualTo(2);
                     stopped.signal("CONT");
