@@ -106,6 +106,8 @@ class NoticeTest {
 
     @Test
     void theCauseThatASilentNodeTellsIsTheReason() {
+        broker.heartbeatMs = 500; // the cause comes with the answer to a ping
+        broker.hangUp();
         broker.onProduce = batch -> OnProduce.IGNORE;
         broker.trouble =
                 Failure.newBuilder()

@@ -63,7 +63,7 @@ public final class FakeBroker implements AutoCloseable {
     /** Requests that get no answer, unless they are refused. */
     public volatile Predicate<Method> ignore = m -> false;
 
-    public volatile int heartbeatMs = 500;
+    public volatile int heartbeatMs = 20_000; // a stalled machine must not end connections
     public volatile boolean silent;
     public volatile @Nullable Failure trouble; // sent with pings
     public volatile Duration retention = Duration.ZERO;

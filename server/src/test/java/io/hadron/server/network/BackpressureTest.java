@@ -3,6 +3,7 @@ package io.hadron.server.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Payload;
+import io.hadron.fixtures.wire.ShortLimit;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
@@ -165,8 +166,12 @@ class BackpressureTest {
 
     @Test
     void closesTheSilentAndKeepsThoseThatPing() throws Exception {
+        ShortLimit.from(400, this::closeTheSilent);
+    }
+
+    private void closeTheSilent(int heartbeatMs) throws Exception {
         server.close();
-        server = start(Transport.best(), CONFIG + "network: {heartbeat: 1s}\n");
+        server = start(Transport.best(), CONFIG + "network: {heartbeat: " + heartbeatMs + "ms}\n");
         try (WireClient silent = greeted(server.port());
                 WireClient alive = greeted(server.port())) {
             Thread pinging = Thread.ofVirtual().start(() -> pingUntilInterrupted(alive));

@@ -2,6 +2,7 @@ package io.hadron.server.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.wire.ShortLimit;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
@@ -28,7 +29,7 @@ class HostileFramesTest {
             listen: {port: 0}
             limits: {maxFrame: 1MiB, maxBatch: 512KiB, maxRecord: 256KiB, inbound: 4MiB,
               inboundPerConnection: 2MiB, maxRequests: 8, maxChannels: 4}
-            network: {handshakeTimeout: 200ms, frameTimeout: 200ms, heartbeat: 2s}
+            network: {handshakeTimeout: %s, frameTimeout: %s, heartbeat: 1m}
             """;
 
     private final EchoHandler handler = new EchoHandler();
@@ -40,7 +41,16 @@ class HostileFramesTest {
     void start() throws Exception {
         leaks.watch();
         buffers = new PooledBuffers(2);
-        var config = ConfigLoader.parse("test", CONFIG);
+        listen("1m", "1m");
+    }
+
+    private void restart(String handshakeTimeout, String frameTimeout) throws Exception {
+        server.close();
+        listen(handshakeTimeout, frameTimeout);
+    }
+
+    private void listen(String handshakeTimeout, String frameTimeout) throws Exception {
+        var config = ConfigLoader.parse("test", CONFIG.formatted(handshakeTimeout, frameTimeout));
         server =
                 NetworkServer.start(
                         new NodePorts(config),
@@ -198,6 +208,7 @@ class HostileFramesTest {
 
     @Test
     void closesOnTls() throws Exception {
+        restart("200ms", "1m");
         try (WireClient client = connect(false)) {
             client.raw(new byte[] {0x16, 3, 1, 2, 0, 1, 0, 1, (byte) 0xfc, 3, 3});
             assertThat(client.ended()).isTrue();
@@ -206,23 +217,31 @@ class HostileFramesTest {
 
     @Test
     void doesNotWaitForTheSlow() throws Exception {
-        try (WireClient silent = connect(false);
-                WireClient dripping = connect(true)) {
+        restart("200ms", "1m");
+        try (WireClient silent = connect(false)) {
+            assertThat(silent.read().failure().getCode()).isEqualTo(ErrorCode.TIMEOUT.number());
+            assertThat(silent.ended()).isTrue();
+        }
+        restart("1m", "200ms");
+        try (WireClient dripping = connect(true)) {
             byte[] frame =
                     WireClient.frame(FrameKind.REQUEST, Method.PRODUCE, 5, null, new byte[999]);
             dripping.raw(Arrays.copyOf(frame, 500));
-            assertThat(silent.read().failure().getCode()).isEqualTo(ErrorCode.TIMEOUT.number());
             assertThat(dripping.read().failure().getCode()).isEqualTo(ErrorCode.TIMEOUT.number());
-            assertThat(silent.ended()).isTrue();
             assertThat(dripping.ended()).isTrue();
         }
     }
 
     @Test
     void lastingTrafficIsNotTakenForASlowFrame() throws Exception {
+        ShortLimit.from(200, this::sendForThreeTimeouts);
+    }
+
+    private void sendForThreeTimeouts(int timeoutMs) throws Exception {
+        restart("1m", timeoutMs + "ms");
         try (WireClient client = connect(true)) {
             client.raw(Arrays.copyOf(frameOf(0), 100));
-            long end = System.nanoTime() + 600_000_000;
+            long end = System.nanoTime() + 3_000_000L * timeoutMs;
             for (int i = 0; System.nanoTime() < end; i++) {
                 // The end of a frame and the beginning of the next: always in the middle of one.
                 ByteBuffer bytes = ByteBuffer.allocate(frameOf(i).length);

@@ -129,8 +129,8 @@ class PeerNetworkTest {
 
     @Test
     void nodeMessagesArrive() throws IOException {
-        Watched one = node(1);
-        Watched two = node(2);
+        Watched one = patient(1);
+        Watched two = patient(2);
         mesh(one, two);
         await("up", () -> two.network.isUp(ONE));
         NodeMessage note =
