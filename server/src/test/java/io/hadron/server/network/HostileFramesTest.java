@@ -29,7 +29,6 @@ class HostileFramesTest {
             listen: {port: 0}
             limits: {maxFrame: 1MiB, maxBatch: 512KiB, maxRecord: 256KiB, inbound: 4MiB,
               inboundPerConnection: 2MiB, maxRequests: 8, maxChannels: 4}
-            network: {handshakeTimeout: %s, frameTimeout: %s, heartbeat: 1m}
             """;
 
     private final EchoHandler handler = new EchoHandler();
@@ -50,7 +49,10 @@ class HostileFramesTest {
     }
 
     private void listen(String handshakeTimeout, String frameTimeout) throws Exception {
-        var config = ConfigLoader.parse("test", CONFIG.formatted(handshakeTimeout, frameTimeout));
+        String network =
+                "network: {handshakeTimeout: %s, frameTimeout: %s, heartbeat: 1m}"
+                        .formatted(handshakeTimeout, frameTimeout);
+        var config = ConfigLoader.parse("test", CONFIG + network);
         server =
                 NetworkServer.start(
                         new NodePorts(config),
