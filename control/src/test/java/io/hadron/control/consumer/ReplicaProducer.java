@@ -91,7 +91,9 @@ final class ReplicaProducer implements Runnable {
                 inFlight.add(next);
                 send(next);
             }
-            settleFirst();
+            if (!inFlight.isEmpty()) {
+                settleFirst();
+            }
         }
     }
 
