@@ -313,20 +313,21 @@ class ConsumerFailoverTest {
     }
 
     private static void produceOne(ReplicaCluster cluster) throws InterruptedException {
+        ReplicaNode.Life leader = cluster.serving();
+        long before = committedRecords(leader);
+        // Producer 1 may have written before, and a new producer begins at sequence 0.
         ReplicaProducer producer =
-                new ReplicaProducer(cluster, new History(), 1, AckLevel.MAJORITY);
+                new ReplicaProducer(cluster, new History(), 2, AckLevel.MAJORITY);
         Thread thread = new Thread(producer);
         thread.start();
-        ReplicaNode.Life leader = cluster.serving();
-        cluster.until(
-                "something is there",
-                () ->
-                        leader.ask(() ->
-                                leader.partition.log().committedEnd()
-                                        - leader.partition.log().controlOffsetsFrom(0))
-                                > 0);
+        cluster.until("a new record is there", () -> committedRecords(leader) > before);
         producer.stop();
         thread.join();
+    }
+
+    private static long committedRecords(ReplicaNode.Life leader) {
+        var log = leader.partition.log();
+        return leader.ask(() -> log.committedEnd() - log.controlOffsetsFrom(0));
     }
 
     @Test
