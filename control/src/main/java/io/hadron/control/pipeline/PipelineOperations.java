@@ -219,7 +219,11 @@ public final class PipelineOperations {
                                         order(Order.CANCEL, view, request, who, response);
                                 case ORDER_RERUN ->
                                         order(Order.RERUN, view, request, who, response);
-                                case ORDER_MISSING, UNRECOGNIZED ->
+                                case ORDER_RETRY_LATEST,
+                                        ORDER_RERUN_LATEST,
+                                        ORDER_COMPENSATE,
+                                        ORDER_MISSING,
+                                        UNRECOGNIZED ->
                                         Failures.of(
                                                 ErrorCode.INVALID_REQUEST, "the order is unknown");
                             };
