@@ -55,7 +55,8 @@ final class PipelineFields {
                         start,
                         history,
                         deadLetter.orElse(null),
-                        stages));
+                        stages,
+                        false));
     }
 
     private static String trigger(String text) {
@@ -81,7 +82,17 @@ final class PipelineFields {
         Backoff backoff = GroupFields.backoff(retry);
         retry.finish();
         return name.map(text ->
-                new StageSpec(text, after, dependencies, outputs, timeout, attempts, backoff));
+                new StageSpec(
+                        text,
+                        after,
+                        dependencies,
+                        outputs,
+                        timeout,
+                        attempts,
+                        backoff,
+                        null,
+                        null,
+                        List.of()));
     }
 
     private static Optional<StageSpec.Output> output(FieldReader fields, NamespaceName own) {

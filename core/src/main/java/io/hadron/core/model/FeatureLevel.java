@@ -34,6 +34,8 @@ import java.util.List;
  * <tr><td>11</td><td>links and backups: links and mirrors in the metadata, term indexes of version
  *     2, replication messages 13 and from 64 on, control batches 107 and 108, consumer entry 23,
  *     pipeline entry 16 and snapshots of version 3</td></tr>
+ * <tr><td>12</td><td>workflows: specifications of pipelines of version 2, pipeline entries from 17
+ *     on, orders 3 to 5, snapshots of version 4; schedules</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -41,7 +43,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 11;
+    public static final int NEWEST = 12;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -72,6 +74,9 @@ public final class FeatureLevel {
     /** The first level with links, mirrors and backups. */
     public static final int MIRRORS = 11;
 
+    /** The first level with branches, waits, fan-out, compensation and schedules. */
+    public static final int WORKFLOWS = 12;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -86,7 +91,8 @@ public final class FeatureLevel {
                     "roles, users, tokens, issuers, quotas and the system streams can be used",
                     "workers can run connectors, jobs and plugins",
                     "streams can be compacted by key, and Kafka clients can connect",
-                    "streams can mirror another cluster, and a running cluster can be backed up");
+                    "streams can mirror another cluster, and a running cluster can be backed up",
+                    "pipelines can branch, wait, fan out and compensate, and schedules can be used");
 
     private FeatureLevel() {}
 

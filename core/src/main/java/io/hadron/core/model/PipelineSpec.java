@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param history ended instances that are kept for each partition
  * @param deadLetter stream in the same namespace that gets the events of instances that are given
  *     up; null = they are parked
+ * @param unique an event whose key has an open instance starts none
  */
 public record PipelineSpec(
         ObjectName input,
@@ -24,8 +25,10 @@ public record PipelineSpec(
         StartPosition start,
         int history,
         @Nullable ObjectName deadLetter,
-        List<StageSpec> stages) {
+        List<StageSpec> stages,
+        boolean unique) {
     public static final int MAX_STAGES = 100;
+    public static final int MAX_EVENT_WAITS = 16;
     public static final int MAX_TRIGGERS = 100;
     public static final int MAX_PARALLEL = 1_000_000;
     public static final int DEFAULT_PARALLEL = 1_000;
@@ -37,6 +40,18 @@ public record PipelineSpec(
         stages = List.copyOf(stages);
         Range.check("maxParallel", maxParallel, 1, MAX_PARALLEL);
         Range.check("history", history, 0, MAX_HISTORY);
+    }
+
+    /** Tells whether the pipeline needs {@link FeatureLevel#WORKFLOWS}. */
+    public boolean isWorkflow() {
+        return unique || !stages.stream().allMatch(StageSpec::isPlain);
+    }
+
+    /**
+     * Tells whether the pipeline finds instances by key, so that keys must keep their partitions.
+     */
+    public boolean findsByKey() {
+        return unique || stages.stream().anyMatch(StageSpec::awaitsEvent);
     }
 
     /** Returns the position of a stage, or -1. */
@@ -52,7 +67,7 @@ public record PipelineSpec(
     /** Returns all streams that the pipeline of this name writes to. */
     public SortedSet<QualifiedName> targets(QualifiedName pipeline) {
         SortedSet<QualifiedName> targets = new TreeSet<>();
-        stages.forEach(stage -> stage.outputs().forEach(output -> targets.add(output.stream())));
+        stages.forEach(stage -> targets.addAll(stage.streams()));
         if (deadLetter != null) {
             targets.add(pipeline.sibling(deadLetter));
         }

@@ -3,16 +3,22 @@ package io.hadron.core.model;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One stage of a pipeline, with all defaults filled in.
  *
- * @param after stages that must be done before this one
+ * @param after stages that must be done or skipped before this one
  * @param dependencies outputs of other stages that this stage gets; their stages must be done
  *     before this one
  * @param timeout the time limit of one attempt
+ * @param await null = a worker does the stage. A wait for an event has the one output {@link
+ *     Await#EVENT}
+ * @param each the list for whose records the stage runs; null = the stage runs once
+ * @param onFailure the stage runs only if one of these stages is given up
  */
 public record StageSpec(
         String name,
@@ -21,7 +27,10 @@ public record StageSpec(
         List<Output> outputs,
         Duration timeout,
         int maxAttempts,
-        Backoff backoff) {
+        Backoff backoff,
+        @Nullable Await await,
+        @Nullable Dependency each,
+        List<String> onFailure) {
     public static final int MAX_OUTPUTS = 16;
     public static final int MAX_DEPENDENCIES = 16;
     public static final int MAX_ATTEMPTS = 1_000_000;
@@ -32,10 +41,49 @@ public record StageSpec(
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,62}");
 
-    /** An output that a stage must return, and the stream that gets it. */
-    public record Output(String name, QualifiedName stream) {
+    /**
+     * An output of a stage.
+     *
+     * @param stream null = only later stages get the output
+     * @param optional the handler may leave the output out
+     * @param many the output is a list of records
+     */
+    public record Output(
+            String name, @Nullable QualifiedName stream, boolean optional, boolean many) {
         public Output {
             checkName(name);
+        }
+
+        /** Creates a required output of one record. */
+        public Output(String name, @Nullable QualifiedName stream) {
+            this(name, stream, false, false);
+        }
+    }
+
+    /**
+     * A wait for an event of the input with the instance's key.
+     *
+     * @param types patterns of event types; empty = the stage sleeps
+     * @param timeout null = no limit
+     */
+    public record Await(List<String> types, @Nullable Duration timeout) {
+        public static final Output EVENT = new Output("event", null);
+        public static final Duration LONGEST = Duration.ofDays(3_650);
+
+        public Await {
+            types = List.copyOf(types);
+            if (timeout != null) {
+                if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(LONGEST) > 0) {
+                    throw new IllegalArgumentException("the timeout must be 100ms to 3650d");
+                }
+                timeout = timeout.truncatedTo(ChronoUnit.MILLIS);
+            } else if (types.isEmpty()) {
+                throw new IllegalArgumentException("a wait needs 'types', 'timeout' or both");
+            }
+        }
+
+        private List<Output> outputs() {
+            return types.isEmpty() ? List.of() : List.of(EVENT);
         }
     }
 
@@ -63,7 +111,8 @@ public record StageSpec(
         checkName(name);
         after = List.copyOf(after);
         dependencies = List.copyOf(dependencies);
-        outputs = List.copyOf(outputs);
+        outputs = await != null && outputs.isEmpty() ? await.outputs() : List.copyOf(outputs);
+        onFailure = List.copyOf(onFailure);
         Range.check("maxAttempts", maxAttempts, 1, MAX_ATTEMPTS);
         timeout = checkTimeout(timeout);
     }
@@ -85,9 +134,39 @@ public record StageSpec(
         return timeout.truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** Returns the names of all stages that must be done before this one, each once. */
+    /** Tells whether the stage uses nothing of {@link FeatureLevel#WORKFLOWS}. */
+    public boolean isPlain() {
+        return await == null
+                && each == null
+                && onFailure.isEmpty()
+                && outputs.stream()
+                        .noneMatch(
+                                output -> output.stream == null || output.optional || output.many);
+    }
+
+    public boolean awaitsEvent() {
+        return await != null && !await.types.isEmpty();
+    }
+
+    /** Tells whether later stages get the output as a list. */
+    public boolean givesList(int output) {
+        return each != null || outputs.get(output).many;
+    }
+
+    /** Returns the streams of the outputs that have one. */
+    public List<QualifiedName> streams() {
+        return outputs.stream().map(Output::stream).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns the dependencies, followed by the list of {@code each}. */
+    public List<Dependency> needs() {
+        return Stream.concat(dependencies.stream(), Stream.ofNullable(each)).toList();
+    }
+
+    /** Returns the names of all stages that come directly before this one, each once. */
     public List<String> predecessors() {
-        return Stream.concat(after.stream(), dependencies.stream().map(Dependency::stage))
+        return Stream.of(after, needs().stream().map(Dependency::stage).toList(), onFailure)
+                .flatMap(List::stream)
                 .distinct()
                 .toList();
     }

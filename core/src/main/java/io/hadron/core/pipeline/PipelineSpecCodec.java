@@ -12,11 +12,16 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The stored form of a pipeline's specification, in the metadata and in the logs of partitions. */
 public final class PipelineSpecCodec {
     private static final int VERSION = 1;
+
+    /** The version of a specification that {@linkplain PipelineSpec#isWorkflow needs} it. */
+    private static final int WORKFLOW = 2;
 
     private PipelineSpecCodec() {}
 
@@ -32,7 +37,8 @@ public final class PipelineSpecCodec {
     }
 
     static void write(ByteWriter out, PipelineSpec spec) {
-        out.writeByte(VERSION);
+        boolean workflow = spec.isWorkflow();
+        out.writeByte(workflow ? WORKFLOW : VERSION);
         out.writeText(spec.input().value());
         Lists.write(out, spec.triggers(), out::writeText);
         out.writeNumber(spec.maxParallel());
@@ -41,10 +47,13 @@ public final class PipelineSpecCodec {
         out.writeNumber(spec.history());
         ObjectName deadLetter = spec.deadLetter();
         out.writeText(deadLetter == null ? "" : deadLetter.value());
-        Lists.write(out, spec.stages(), stage -> write(out, stage));
+        Lists.write(out, spec.stages(), stage -> write(out, stage, workflow));
+        if (workflow) {
+            out.writeFlag(spec.unique());
+        }
     }
 
-    private static void write(ByteWriter out, StageSpec stage) {
+    private static void write(ByteWriter out, StageSpec stage, boolean workflow) {
         out.writeText(stage.name());
         Lists.write(out, stage.after(), out::writeText);
         Lists.write(out, stage.dependencies(), needed -> out.writeText(needed.toString()));
@@ -53,16 +62,39 @@ public final class PipelineSpecCodec {
                 stage.outputs(),
                 output -> {
                     out.writeText(output.name());
-                    out.writeText(output.stream().toString());
+                    out.writeText(Objects.toString(output.stream(), ""));
+                    if (workflow) {
+                        out.writeFlag(output.optional());
+                        out.writeFlag(output.many());
+                    }
                 });
         out.writeNumber(stage.timeout().toMillis());
         out.writeNumber(stage.maxAttempts());
         out.writeNumber(stage.backoff().from().toMillis());
         out.writeNumber(stage.backoff().to().toMillis());
+        if (workflow) {
+            writeFlow(out, stage);
+        }
+    }
+
+    private static void writeFlow(ByteWriter out, StageSpec stage) {
+        StageSpec.Await await = stage.await();
+        out.writeFlag(await != null);
+        if (await != null) {
+            Lists.write(out, await.types(), out::writeText);
+            out.writeNumber(await.timeout() == null ? 0 : await.timeout().toMillis());
+        }
+        out.writeFlag(stage.each() != null);
+        if (stage.each() != null) {
+            out.writeText(stage.each().toString());
+        }
+        Lists.write(out, stage.onFailure(), out::writeText);
     }
 
     static PipelineSpec read(ByteReader in) {
-        if (in.readByte() != VERSION) {
+        int version = in.readByte();
+        boolean workflow = version == WORKFLOW;
+        if (version != VERSION && !workflow) {
             throw new MalformedConsumerDataException("a pipeline of a newer version");
         }
         try {
@@ -74,7 +106,8 @@ public final class PipelineSpecCodec {
                     StartPosition.parse(in.readText()),
                     in.readInt(),
                     optionalName(in.readText()),
-                    Lists.read(in, () -> readStage(in)));
+                    Lists.read(in, () -> readStage(in, workflow)),
+                    workflow && in.readFlag());
         } catch (IllegalArgumentException e) {
             throw new MalformedConsumerDataException("an invalid pipeline: " + e.getMessage());
         }
@@ -84,19 +117,33 @@ public final class PipelineSpecCodec {
         return text.isEmpty() ? null : new ObjectName(text);
     }
 
-    private static StageSpec readStage(ByteReader in) {
+    private static StageSpec readStage(ByteReader in, boolean workflow) {
         return new StageSpec(
                 in.readText(),
                 Lists.read(in, in::readText),
                 Lists.read(in, () -> StageSpec.Dependency.parse(in.readText())),
-                Lists.read(
-                        in,
-                        () ->
-                                new StageSpec.Output(
-                                        in.readText(), QualifiedName.parse(in.readText()))),
+                Lists.read(in, () -> readOutput(in, workflow)),
                 Duration.ofMillis(in.readNumber()),
                 in.readInt(),
-                new Backoff(
-                        Duration.ofMillis(in.readNumber()), Duration.ofMillis(in.readNumber())));
+                new Backoff(Duration.ofMillis(in.readNumber()), Duration.ofMillis(in.readNumber())),
+                workflow && in.readFlag() ? readAwait(in) : null,
+                workflow && in.readFlag() ? StageSpec.Dependency.parse(in.readText()) : null,
+                workflow ? Lists.read(in, in::readText) : List.of());
+    }
+
+    private static StageSpec.Output readOutput(ByteReader in, boolean workflow) {
+        String name = in.readText();
+        String stream = in.readText();
+        return new StageSpec.Output(
+                name,
+                workflow && stream.isEmpty() ? null : QualifiedName.parse(stream),
+                workflow && in.readFlag(),
+                workflow && in.readFlag());
+    }
+
+    private static StageSpec.Await readAwait(ByteReader in) {
+        List<String> types = Lists.read(in, in::readText);
+        long timeoutMs = in.readNumber();
+        return new StageSpec.Await(types, timeoutMs == 0 ? null : Duration.ofMillis(timeoutMs));
     }
 }

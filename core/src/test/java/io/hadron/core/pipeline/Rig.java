@@ -61,7 +61,10 @@ class Rig {
                         .toList(),
                 Duration.ofMillis(TIMEOUT_MS),
                 3,
-                new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1)));
+                new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1)),
+                null,
+                null,
+                List.of());
     }
 
     static ByteBuffer bytes(String text) {
@@ -87,7 +90,8 @@ class Rig {
                         new StartPosition.First(),
                         history,
                         letters ? new ObjectName("out") : null,
-                        stages);
+                        stages,
+                        false);
         var meta = new ObjectMeta(ID, ++revision, Labels.NONE, null, 0, 0);
         var info = new PipelineInfo(meta, QualifiedName.parse("n/p"), new ObjectId(2), spec);
         step(new PipelineInput.Define(info, letters ? TARGET : null, 0));

@@ -88,7 +88,8 @@ final class PipelineGraphs {
                 new StartPosition.First(),
                 history,
                 letters ? PipelineSetup.LETTERS.name() : null,
-                stages);
+                stages,
+                false);
     }
 
     private StageSpec stage(
@@ -100,7 +101,10 @@ final class PipelineGraphs {
                 List.of(outputs),
                 timeout,
                 maxAttempts,
-                BACK_OFF);
+                BACK_OFF,
+                null,
+                null,
+                List.of());
     }
 
     /** Describes a revision for the history. */

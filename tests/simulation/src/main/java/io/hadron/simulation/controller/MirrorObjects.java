@@ -126,7 +126,16 @@ public record MirrorObjects(MirrorPlan plan, int replicas) {
         var backOff = new Backoff(Duration.ofMillis(50), Duration.ofMillis(400));
         var stage =
                 new StageSpec(
-                        STAGE, List.of(), List.of(), outputs, Duration.ofMillis(500), 100, backOff);
+                        STAGE,
+                        List.of(),
+                        List.of(),
+                        outputs,
+                        Duration.ofMillis(500),
+                        100,
+                        backOff,
+                        null,
+                        null,
+                        List.of());
         var spec =
                 new PipelineSpec(
                         SOURCE.name(),
@@ -136,7 +145,8 @@ public record MirrorObjects(MirrorPlan plan, int replicas) {
                         new StartPosition.First(),
                         3,
                         null,
-                        List.of(stage));
+                        List.of(stage),
+                        false);
         return new DesiredPipeline(name, Labels.NONE, spec, Origin.NONE);
     }
 }
