@@ -358,7 +358,13 @@ public final class AdminOperations {
     private static Needs ordering(PipelineOrderRequest request) {
         Needs manage = Needs.pipeline(Right.MANAGE, request.getAt());
         return switch (request.getOrder()) {
-            case ORDER_PAUSE, ORDER_RESUME, ORDER_RETRY -> manage.or(CLUSTER_OPERATE);
+            case ORDER_PAUSE,
+                    ORDER_RESUME,
+                    ORDER_RETRY,
+                    ORDER_RETRY_LATEST,
+                    ORDER_RERUN_LATEST,
+                    ORDER_COMPENSATE ->
+                    manage.or(CLUSTER_OPERATE);
             case ORDER_CANCEL, ORDER_RERUN, ORDER_MISSING, UNRECOGNIZED -> manage;
         };
     }

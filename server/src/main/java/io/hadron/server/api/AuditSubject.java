@@ -126,7 +126,12 @@ record AuditSubject(List<String> objects, String detail) {
     private static String instances(PipelineOrderRequest order) {
         return switch (order.getOrder()) {
             case ORDER_PAUSE, ORDER_RESUME, ORDER_MISSING, UNRECOGNIZED -> "";
-            case ORDER_RETRY, ORDER_CANCEL, ORDER_RERUN ->
+            case ORDER_RETRY,
+                    ORDER_RETRY_LATEST,
+                    ORDER_CANCEL,
+                    ORDER_COMPENSATE,
+                    ORDER_RERUN,
+                    ORDER_RERUN_LATEST ->
                     order.getAllParked() ? ", all parked" : ", offset " + order.getOffset();
         };
     }
