@@ -39,6 +39,9 @@ final class SimulateRequest {
     @Option(names = "--mirror")
     boolean mirror;
 
+    @Option(names = "--workflows")
+    boolean workflows;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -56,11 +59,15 @@ final class SimulateRequest {
             throw new IllegalArgumentException(
                     "--from and --seeds exceed the largest possible seed");
         }
-        if (mirror && (compaction || pipelines || outbox || transactions || kafka)) {
+        boolean added = compaction || pipelines || outbox || transactions || kafka;
+        if ((mirror && workflows) || ((mirror || workflows) && added)) {
             throw new IllegalArgumentException(
-                    "--mirror takes no other mode: each seed draws its own features");
+                    (mirror ? "--mirror" : "--workflows")
+                            + " takes no other mode: each seed draws its own features");
         }
-        if (mirror) {
+        if (workflows) {
+            options = options.withWorkflows();
+        } else if (mirror) {
             options = options.withMirror();
         } else if (compaction) {
             options = options.withCompaction();

@@ -19,6 +19,8 @@ import io.hadron.simulation.client.SimReader;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
 import io.hadron.simulation.cluster.Nemesis;
+import io.hadron.simulation.cluster.RunPart;
+import io.hadron.simulation.cluster.RunScene;
 import io.hadron.simulation.cluster.Steward;
 import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.controller.SimController;
@@ -26,6 +28,7 @@ import io.hadron.simulation.controller.SimGroup;
 import io.hadron.simulation.mirror.MirrorRun;
 import io.hadron.simulation.mirror.Scene;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.workflow.WorkflowRun;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Faults;
 import io.hadron.simulation.world.Mixture;
@@ -69,16 +72,16 @@ public final class Simulation {
     private @Nullable PipelineRun pipeline;
     private @Nullable CompactionRun compaction;
     private @Nullable KafkaRun kafka;
-    private @Nullable MirrorRun mirror;
+
+    /** Replaces the plain load. */
+    private @Nullable RunPart standalone;
+
     private long events;
 
     private Simulation(SimulationOptions options) {
         this.options = options;
         this.dice = new Dice(options.seed());
-        var mixture = Mixture.draw(dice.split(), options.without(), options.nodes());
-        if (options.load() == Load.MIRROR) {
-            mixture = mixture.thinned(dice.split());
-        }
+        Mixture mixture = options.mixture(dice);
         this.faults =
                 new Faults(
                         dice.split(),
@@ -159,11 +162,16 @@ public final class Simulation {
     private void openClients() {
         var around = new Surroundings(scheduler, cluster.clients(), cluster, history, dice.split());
         if (options.load() == Load.MIRROR) {
-            mirror =
+            standalone =
                     new MirrorRun(
                             new Scene(cluster, scheduler, history, options.bug(), dice.split()),
                             around,
                             (int) faultyMs());
+            return;
+        }
+        if (options.load() == Load.WORKFLOWS) {
+            var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
+            standalone = new WorkflowRun(scene, around, faults.mixture());
             return;
         }
         var producerIds = new AtomicLong();
@@ -244,7 +252,7 @@ public final class Simulation {
 
     /** The consumer machine of the current leader, or null if none serves. */
     private @Nullable ConsumerMachine machine() {
-        if (mirror != null) {
+        if (standalone != null) {
             return null;
         }
         Broker leader = cluster.leader(cluster.port().controller().ids().consumers());
@@ -256,8 +264,8 @@ public final class Simulation {
         faults.heal();
         cluster.heal();
         nemesis.finish();
-        if (mirror != null) {
-            mirror.heal();
+        if (standalone != null) {
+            standalone.heal();
             runUntil(() -> isQuiet() && cluster.leftovers().isEmpty());
             return;
         }
@@ -304,10 +312,10 @@ public final class Simulation {
     }
 
     private boolean isQuiet() {
-        if (mirror != null) {
+        if (standalone != null) {
             return cluster.isSettled()
                     && new FinalRead(cluster, history).isWritten()
-                    && mirror.unfinished().isEmpty()
+                    && standalone.unfinished().isEmpty()
                     && steward.isIdle()
                     && nemesis.isIdle();
         }
@@ -354,8 +362,8 @@ public final class Simulation {
                             steward.isIdle(),
                             nemesis.isIdle(),
                             cluster.isSettled()));
-            if (mirror != null) {
-                problems.addAll(mirror.unfinished());
+            if (standalone != null) {
+                problems.addAll(standalone.unfinished());
             }
             if (table != null) {
                 problems.add(table.unfinished());
@@ -376,9 +384,9 @@ public final class Simulation {
             return;
         }
         cluster.leftovers().forEach(left -> problems.add("V3: all work is done, but for " + left));
-        if (mirror != null) {
+        if (standalone != null) {
             new FinalRead(cluster, history).compareReplicas();
-            mirror.finish();
+            standalone.finish();
             return;
         }
         problems.addAll(new FinalRead(cluster, history).read());

@@ -2,7 +2,9 @@ package io.hadron.simulation;
 
 import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.FaultKind;
+import io.hadron.simulation.world.Mixture;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,6 +31,9 @@ public record SimulationOptions(
 
     public static final long DEFAULT_FAULTY_MS = 5_000;
 
+    /** Waits follow the wall clock. With an error of days they would outlast the run. */
+    private static final long WORKFLOW_SKEW_MS = 400;
+
     public SimulationOptions {
         without = Set.copyOf(without);
         if (faultyMs < 1 || nodes < 0 || nodes > 9 || clients < 0) {
@@ -52,6 +57,9 @@ public record SimulationOptions(
     }
 
     private static Load loadFor(PlantedBug bug) {
+        if (bug.needsWorkflows()) {
+            return Load.WORKFLOWS;
+        }
         if (bug.needsMirror()) {
             return Load.MIRROR;
         }
@@ -96,6 +104,21 @@ public record SimulationOptions(
         return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.MIRROR);
     }
 
+    public SimulationOptions withWorkflows() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.WORKFLOWS);
+    }
+
+    /** Draws the faults of the run. */
+    Mixture mixture(Dice dice) {
+        // One node gets through more of a graph, in a fraction of the time.
+        boolean alone = load == Load.WORKFLOWS && dice.chance(0.5) && nodes == 0;
+        Mixture drawn = Mixture.draw(dice.split(), without, alone ? 1 : nodes);
+        if (load == Load.WORKFLOWS) {
+            drawn = drawn.withSkewOfAtMost(WORKFLOW_SKEW_MS);
+        }
+        return load.hasPlain() ? drawn : drawn.thinned(dice.split());
+    }
+
     public boolean transactions() {
         return load.hasMovers();
     }
@@ -132,6 +155,7 @@ public record SimulationOptions(
                     case KAFKA -> " --kafka";
                     case KAFKA_COMPACTION -> " --kafka --compaction";
                     case PIPELINES -> " --pipelines";
+                    case WORKFLOWS -> " --workflows";
                     case MIRROR -> " --mirror";
                 }
                 + (nodes == 0 ? "" : " --nodes " + nodes)

@@ -8,11 +8,13 @@ import io.hadron.control.log.LogTap;
 import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.ReplicaDirector;
+import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.PushWindow;
 import io.hadron.simulation.controller.PipelineSetup;
+import io.hadron.simulation.controller.WorkflowPlan;
 import io.hadron.simulation.sabotage.LetterSabotage;
 import io.hadron.simulation.sabotage.NewsSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
@@ -31,6 +33,10 @@ final class Drivers {
     /** Small, so that send windows fill up and states are sent in several parts. */
     private static final LogSizes SIZES =
             new LogSizes(new PushWindow(1_000, 4), 400, 300, 1_500, 64L << 20);
+
+    /** In a heap of this size, open instances have 7/16 of it whatever the replicas take. */
+    private static final LogSizes WORKFLOW_SIZES =
+            new LogSizes(new PushWindow(4_000, 4), 1_600, 1_000, 1_500, 1L << 30);
 
     /** The broker remembers producers for longer than a producer retries. */
     private static final PartitionLimits LIMITS =
@@ -65,6 +71,22 @@ final class Drivers {
         InstantSource clock = () -> Instant.ofEpochMilli(life.clockMs());
 
         boolean pauses = life.faults().mixture().deaths().pauses() > 0;
+        LogReader reader =
+                new LogReader(
+                        broker.store(),
+                        broker.buffers(),
+                        read -> life.after(dice.between(0, 2), read),
+                        broker.deliveries());
+        LogSizes sizes = SIZES;
+        if (broker.controller().plan() instanceof WorkflowPlan plan) {
+            sizes = WORKFLOW_SIZES;
+            if (plan.spareHeapBytes() > 0) {
+                reader.heap()
+                        .add(
+                                HeapAccount.Use.RESERVED,
+                                sizes.heapBytes() / 16 * 7 - plan.spareHeapBytes());
+            }
+        }
         return NodeGroups.direct(
                 new NodeGroups.Controller(broker.metadata()::view, commands, life::after),
                 new NodeGroups.Logs(
@@ -73,13 +95,9 @@ final class Drivers {
                                 () -> level,
                                 clock,
                                 () -> dice.between(1, Integer.MAX_VALUE - 1),
-                                SIZES,
+                                sizes,
                                 tap),
-                        new LogReader(
-                                broker.store(),
-                                broker.buffers(),
-                                read -> life.after(dice.between(0, 2), read),
-                                broker.deliveries()),
+                        reader,
                         broker.peers(),
                         broker.shard()::execute,
                         new ArrivalRoom(ROOM)),

@@ -119,7 +119,7 @@ public final class Surroundings {
     }
 
     /** Like {@link #connect}, for the clients of a pipeline. */
-    @Nullable PipelineLink connectToPipeline(long group, ChannelLink.Listener listener) {
+    public @Nullable PipelineLink connectToPipeline(long group, ChannelLink.Listener listener) {
         Broker process = presumedLeader(group);
         return process == null ? null : new PipelineLink(process, group, dice, listener);
     }

@@ -12,7 +12,7 @@ import io.hadron.simulation.broker.Retention;
 import io.hadron.simulation.controller.ControllerPort;
 import io.hadron.simulation.controller.GroupView;
 import io.hadron.simulation.controller.Load;
-import io.hadron.simulation.controller.MirrorPlan;
+import io.hadron.simulation.controller.RunPlan;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Crash;
@@ -77,7 +77,7 @@ public final class Cluster implements Directory {
                         load == Load.OUT_TABLE && dice.chance(0.5)
                                 ? Dedupe.IdKind.INTEGER
                                 : Dedupe.IdKind.TEXT,
-                        load == Load.MIRROR ? MirrorPlan.draw(dice.split()) : null);
+                        RunPlan.draw(load, dice));
         this.port = new ControllerPort(controller, scheduler, links, dice.split());
         this.audit = new Audit(controller, this);
         var wires = new Broker.Wires(new Network(scheduler, faults), links, port);

@@ -256,7 +256,7 @@ public final class Steward {
      * partition.
      */
     List<List<Long>> families() {
-        if (controller().mirror() != null) {
+        if (controller().plan() != null) {
             return controller().pairs();
         }
         GroupIds ids = controller().ids();

@@ -91,6 +91,21 @@ final class Founding {
         }
     }
 
+    void addWorkflowStreams(int replicas, WorkflowPlan plan) {
+        List<DesiredObject> wishes =
+                List.of(
+                        new DesiredNamespace(
+                                new NamespaceName(NAMESPACE), Labels.NONE, Origin.NONE),
+                        stream(WorkflowPlan.INPUT, replicas),
+                        stream(WorkflowPlan.RESULTS, replicas));
+        apply(
+                MetadataCommand.ApplyChangeSet.of(
+                        ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
+        if (plan.transactions()) {
+            addController(replicas);
+        }
+    }
+
     /** Adds a stream with two consumer groups, and a stream for dead letters. */
     void addPlain(int replicas) {
         List<DesiredObject> wishes =

@@ -1,8 +1,8 @@
 package io.hadron.simulation.controller;
 
 /**
- * The objects and clients of a run. Each load except {@link #MIRROR} includes the plain one, and
- * out tables include transactions.
+ * The objects and clients of a run. Most loads include the plain one, and out tables include
+ * transactions.
  */
 public enum Load {
     PLAIN,
@@ -19,7 +19,13 @@ public enum Load {
     /** Both: these producers write to the compacted stream too. */
     KAFKA_COMPACTION,
     /** A mirror or backups copy a stream. Each seed draws a {@link MirrorPlan}. */
-    MIRROR;
+    MIRROR,
+    /** A pipeline has a random graph with branches, waits, lists and compensation. */
+    WORKFLOWS;
+
+    public boolean hasPlain() {
+        return this != MIRROR && this != WORKFLOWS;
+    }
 
     public boolean hasKafka() {
         return this == KAFKA || this == KAFKA_COMPACTION;

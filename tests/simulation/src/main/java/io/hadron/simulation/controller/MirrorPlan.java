@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** The features of one run with a mirror or backups. A seed draws only some, to stay short. */
-public record MirrorPlan(Set<Feature> features) {
+public record MirrorPlan(Set<Feature> features) implements RunPlan {
     public enum Feature {
         /** A link copies the source to a mirror. */
         LINK,

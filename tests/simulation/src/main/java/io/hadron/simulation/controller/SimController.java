@@ -53,7 +53,7 @@ public final class SimController {
     private final @Nullable PipelineSetup pipeline;
     private final @Nullable CompactedSetup compacted;
     private final @Nullable KafkaSetup kafka;
-    private final @Nullable MirrorPlan mirror;
+    private final @Nullable RunPlan plan;
     private final List<SimGroup> consumerGroups;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
@@ -64,13 +64,13 @@ public final class SimController {
 
     /** Creates the initial nodes and groups; see {@link Founding}. */
     public SimController(
-            int nodes, int replicas, Load load, Dedupe.IdKind idKind, @Nullable MirrorPlan mirror) {
+            int nodes, int replicas, Load load, Dedupe.IdKind idKind, @Nullable RunPlan plan) {
         var founding = new Founding(nodes);
-        this.mirror = mirror;
-        if (mirror == null) {
-            founding.addPlain(replicas);
-        } else {
-            founding.addMirrors(replicas, mirror);
+        this.plan = plan;
+        switch (plan) {
+            case null -> founding.addPlain(replicas);
+            case MirrorPlan mirror -> founding.addMirrors(replicas, mirror);
+            case WorkflowPlan workflow -> founding.addWorkflowStreams(replicas, workflow);
         }
         this.transactions = load.hasMovers() ? founding.addTransactions(replicas) : null;
         this.table = load == Load.OUT_TABLE ? founding.addTable(replicas, idKind) : null;
@@ -78,8 +78,8 @@ public final class SimController {
         this.compacted = load.hasCompaction() ? founding.addCompacted(replicas) : null;
         this.kafka = load.hasKafka() ? founding.addKafka(replicas) : null;
         this.state = founding.state();
-        this.ids = mirror == null ? founding.ids() : GroupIds.NONE;
-        this.consumerGroups = mirror == null ? founding.consumerGroups() : List.of();
+        this.ids = plan == null ? founding.ids() : GroupIds.NONE;
+        this.consumerGroups = plan == null ? founding.consumerGroups() : List.of();
         this.registered = nodes;
         this.view = changed(List.of());
     }
@@ -171,7 +171,7 @@ public final class SimController {
     }
 
     public List<Long> groups() {
-        if (mirror != null) {
+        if (plan != null) {
             return List.copyOf(view.groups().keySet());
         }
         List<Long> all = new ArrayList<>(List.of(ids.stream(), ids.letters(), ids.consumers()));
@@ -198,9 +198,9 @@ public final class SimController {
         return all;
     }
 
-    /** Null in a run without mirrors and backups. */
-    public @Nullable MirrorPlan mirror() {
-        return mirror;
+    /** Null in a run with the plain load. */
+    public @Nullable RunPlan plan() {
+        return plan;
     }
 
     /** Whether the control group is a partition of a compacted stream. */

@@ -9,6 +9,7 @@ import io.hadron.simulation.client.Orders;
 import io.hadron.simulation.client.SimKafkaProducer;
 import io.hadron.simulation.client.SimOrderClient;
 import io.hadron.simulation.client.Surroundings;
+import io.hadron.simulation.cluster.RunPart;
 import io.hadron.simulation.controller.KafkaSetup;
 import io.hadron.simulation.controller.MirrorObjects;
 import io.hadron.simulation.controller.MirrorPlan;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A run with a mirror or backups: the clients of the source, its retention, and the parts that copy
  * it.
  */
-public final class MirrorRun {
+public final class MirrorRun implements RunPart {
 
     private final Scene scene;
     private final Surroundings around;
@@ -85,12 +86,13 @@ public final class MirrorRun {
         scene.scheduler.after(scene.dice.between(300, 1_200), producer::kill);
     }
 
+    @Override
     public void heal() {
         scene.heal();
         client.behave();
     }
 
-    /** Names the work that is left. */
+    @Override
     public List<String> unfinished() {
         List<String> left = new ArrayList<>();
         if (scene.hasIntents()) {
@@ -109,6 +111,7 @@ public final class MirrorRun {
     }
 
     /** Checks the rules that need the outcomes of all transactions, and reports to the audit. */
+    @Override
     public void finish() {
         for (Orders.Receipt receipt : orders.receipts()) {
             Fetched record = scene.log(receipt.partition()).visible().get(receipt.offset());

@@ -3,107 +3,58 @@ package io.hadron.simulation.mirror;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataCommand;
-import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
-import io.hadron.core.cluster.planner.SystemStreams;
-import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.history.History;
-import io.hadron.history.Observation;
 import io.hadron.history.Rule;
-import io.hadron.history.Violation;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.CopyDoor;
-import io.hadron.simulation.broker.PublishedLog;
 import io.hadron.simulation.broker.SimRecords.Fetched;
 import io.hadron.simulation.broker.SimUpdate;
 import io.hadron.simulation.client.SimWorker;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
+import io.hadron.simulation.cluster.RunScene;
 import io.hadron.simulation.controller.MirrorObjects;
 import io.hadron.simulation.controller.MirrorPlan;
 import io.hadron.simulation.controller.MirrorPlan.Feature;
-import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.PlantedBug;
-import io.hadron.simulation.world.Crash;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Lane;
-import io.hadron.simulation.world.Links;
 import io.hadron.simulation.world.Scheduler;
-import io.hadron.simulation.world.Situation;
-import io.hadron.simulation.world.Trace;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of a run with a mirror or backups, as its drivers and checkers use it. */
-public final class Scene {
+public final class Scene extends RunScene {
     private static final int PATIENCE_MS = 700;
 
-    final Cluster cluster;
-    final Scheduler scheduler;
-    final History history;
-    final PlantedBug bug;
-    final Dice dice;
     final MirrorPlan plan;
-    private final Map<Long, PublishedLog> logs = new HashMap<>();
+
     private final Map<Long, Long> trimmed = new HashMap<>();
-    private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
-    private boolean healed;
 
     public Scene(Cluster cluster, Scheduler scheduler, History history, PlantedBug bug, Dice dice) {
-        this.cluster = cluster;
-        this.scheduler = scheduler;
-        this.history = history;
-        this.bug = bug;
-        this.dice = dice;
-        this.plan = Objects.requireNonNull(controller().mirror());
-        watchNewLogs();
+        super(cluster, scheduler, history, bug, dice);
+        this.plan = (MirrorPlan) Objects.requireNonNull(controller().plan());
     }
 
-    SimController controller() {
-        return cluster.port().controller();
-    }
-
-    /** Applies a command, and returns false if the controller has refused it. */
-    boolean apply(MetadataCommand command) {
-        MetadataOutcome outcome = controller().apply(command);
-        watchNewLogs();
-        return !(outcome instanceof MetadataOutcome.Rejected);
-    }
-
-    private void watchNewLogs() {
-        for (StreamInfo stream : controller().state().streams()) {
-            long partition = partition(stream.name());
-            if (!SystemStreams.contains(stream.name()) && !logs.containsKey(partition)) {
-                PublishedLog log = new PublishedLog();
-                logs.put(partition, log);
-                cluster.audit().watch(partition, log::committed);
-            }
-        }
-    }
-
-    StreamInfo stream(QualifiedName name) {
-        return Objects.requireNonNull(controller().state().stream(name));
+    @Override
+    public void broken(Rule rule, String text) {
+        super.broken(rule, text + ", with " + plan.features());
     }
 
     ObjectId group(QualifiedName name) {
@@ -116,10 +67,10 @@ public final class Scene {
     boolean create(Function<MirrorObjects, MetadataCommand> command) {
         int replicas = stream(MirrorObjects.SOURCE).spec().replicas();
         if (apply(command.apply(new MirrorObjects(plan, replicas)))
-                || (healed && apply(command.apply(new MirrorObjects(plan, 1))))) {
+                || (!isFaulty() && apply(command.apply(new MirrorObjects(plan, 1))))) {
             return true;
         }
-        if (healed) {
+        if (!isFaulty()) {
             apply(new MetadataCommand.SetNodeMode(dice.pick(cluster.nodes()), NodeMode.ACTIVE));
         }
         return false;
@@ -156,32 +107,6 @@ public final class Scene {
         return new SimWorker(around, at.getGroup(), request, poison);
     }
 
-    long partition(QualifiedName stream) {
-        return controlGroup(ControlGroupKind.SPC, stream);
-    }
-
-    long controlGroup(ControlGroupKind kind, QualifiedName stream) {
-        return controller()
-                .state()
-                .controlGroupsOf(kind, stream(stream).id())
-                .getFirst()
-                .id()
-                .value();
-    }
-
-    /** Returns the records that were ever committed in a partition. */
-    PublishedLog log(long partition) {
-        return Objects.requireNonNull(logs.get(partition));
-    }
-
-    boolean hasIntents() {
-        return logs.values().stream().anyMatch(PublishedLog::hasIntents);
-    }
-
-    long end(long partition) {
-        return cluster.audit().committedEnd(partition);
-    }
-
     /** Lets retention delete all but the last few records, as long as the faults last. */
     void trimNowAndThen(long group) {
         repeat(
@@ -212,28 +137,6 @@ public final class Scene {
         return record.offset() < trimmedTo(partition)
                 || (controller().isCompacted(partition)
                         && (log(partition).isReplaced(record) || SimUpdate.of(record).deletes()));
-    }
-
-    /**
-     * Cuts a leader off from the cluster, in runs with cuts. It goes on serving clients after it is
-     * deposed.
-     */
-    void isolateLeader(long group) {
-        Broker leader = cluster.leader(group);
-        if (healed || leader == null || leader.life().faults().mixture().wire().cuts() == 0) {
-            return;
-        }
-        Links links = cluster.links();
-        NodeId node = leader.node();
-        int durationMs = dice.between(1_000, 4_000);
-        Stream.concat(cluster.nodes().stream(), Stream.of(Links.CONTROLLER))
-                .filter(other -> !other.equals(node))
-                .forEach(other -> {
-                    links.cut(node, other);
-                    links.cut(other, node);
-                    scheduler.after(durationMs, () -> links.mend(node, other));
-                    scheduler.after(durationMs, () -> links.mend(other, node));
-                });
     }
 
     /** Returns the process that a random node takes for the leader, or null if either is down. */
@@ -268,50 +171,5 @@ public final class Scene {
                         _ -> lane.send(() -> once.accept(null)));
         lane.send(() -> leader.inTurn(() -> request.accept(new CopyDoor(leader, group), reply)));
         scheduler.after(PATIENCE_MS, () -> once.accept(null));
-    }
-
-    /** Runs an action at random intervals, as long as the condition holds. */
-    void repeat(int mostMs, BooleanSupplier condition, Runnable action) {
-        scheduler.after(
-                dice.between(1, mostMs),
-                () -> {
-                    if (condition.getAsBoolean()) {
-                        action.run();
-                        repeat(mostMs, condition, action);
-                    }
-                });
-    }
-
-    void heal() {
-        healed = true;
-        // A process counts as stopped for a group even after its replica was deleted. The balancer
-        // may need it again.
-        for (NodeId node : cluster.nodes()) {
-            Broker process = cluster.process(node);
-            if (process != null
-                    && controller().groups().stream()
-                            .anyMatch(group ->
-                                    process.hasGivenUp(group) && process.replica(group) == null)) {
-                process.life().end(new Crash(Crash.Kind.PROCESS, "kill"));
-            }
-        }
-    }
-
-    boolean isFaulty() {
-        return !healed;
-    }
-
-    void reached(Situation situation) {
-        if (reached.add(situation)) {
-            history.add(new Observation.Reached(situation.name()));
-        }
-    }
-
-    void broken(Rule rule, String text) {
-        cluster.audit().problem(new Violation(rule, text + ", with " + plan.features()).toString());
-    }
-
-    void trace(String who, Supplier<String> text) {
-        Trace.print(scheduler.now(), who, text);
     }
 }

@@ -189,7 +189,7 @@ public enum PlantedBug {
 
     /** Whether the bug shows only in clusters of several nodes. */
     public boolean needsCluster() {
-        return compareTo(R1_TWO_LEADERS) >= 0 && !needsMirror();
+        return compareTo(R1_TWO_LEADERS) >= 0 && !needsMirror() && !needsWorkflows();
     }
 
     public boolean needsOutTable() {
@@ -201,7 +201,12 @@ public enum PlantedBug {
         return compareTo(HEAD_APART_FROM_STARTS) >= 0
                 && !needsCompaction()
                 && !needsKafka()
+                && !needsWorkflows()
                 && !needsMirror();
+    }
+
+    public boolean needsWorkflows() {
+        return promises.startsWith("X");
     }
 
     public boolean needsMirror() {

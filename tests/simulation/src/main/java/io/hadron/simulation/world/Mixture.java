@@ -154,6 +154,22 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
         return without(kinds);
     }
 
+    public Mixture withSkewOfAtMost(long skewMs) {
+        Control c = control;
+        return new Mixture(
+                size,
+                deaths,
+                wire,
+                disks,
+                new Control(
+                        c.outages,
+                        c.delayMs,
+                        c.newTerms,
+                        c.changes,
+                        c.oneWayCuts,
+                        Math.min(c.skewMs, skewMs)));
+    }
+
     private static Size size(Dice dice, int nodes) {
         var drawn =
                 dice.pick(

@@ -1,0 +1,15 @@
+package io.hadron.simulation.cluster;
+
+import java.util.List;
+
+/** Clients with their checks, on a {@link RunScene}. */
+public interface RunPart {
+    /** The faults have ended. */
+    void heal();
+
+    /** Names the work that is left. */
+    List<String> unfinished();
+
+    /** Makes the last checks when no work is left, and reports to the audit. */
+    void finish();
+}

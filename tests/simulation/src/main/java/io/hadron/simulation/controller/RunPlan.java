@@ -1,0 +1,17 @@
+package io.hadron.simulation.controller;
+
+import io.hadron.simulation.world.Dice;
+import org.jspecify.annotations.Nullable;
+
+/** The features that a seed has drawn for a run without the plain load. */
+public sealed interface RunPlan permits MirrorPlan, WorkflowPlan {
+    /** Returns null for a load that includes the plain one. */
+    static @Nullable RunPlan draw(Load load, Dice dice) {
+        if (load.hasPlain()) {
+            return null;
+        }
+        return load == Load.MIRROR
+                ? MirrorPlan.draw(dice.split())
+                : WorkflowPlan.draw(dice.split());
+    }
+}
