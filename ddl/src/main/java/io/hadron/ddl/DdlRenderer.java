@@ -205,6 +205,7 @@ public final class DdlRenderer {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("input", spec.input().value());
         putIfAny(fields, "triggers", spec.triggers());
+        putIfSet(fields, "unique", spec.unique() ? "key" : null);
         fields.put("maxParallel", spec.maxParallel());
         fields.put("ordering", spec.ordering().text());
         fields.put("start", spec.start().toString());
@@ -225,6 +226,16 @@ public final class DdlRenderer {
                 fields,
                 "dependencies",
                 stage.dependencies().stream().map(String::valueOf).toList());
+        putIfAny(fields, "onFailure", stage.onFailure());
+        putIfSet(fields, "each", stage.each());
+        StageSpec.Await await = stage.await();
+        if (await != null) {
+            Map<String, Object> wait = new LinkedHashMap<>();
+            putIfAny(wait, "types", await.types());
+            putIfSet(wait, "timeout", text(await.timeout()));
+            fields.put("await", wait);
+            return fields;
+        }
         putIfAny(
                 fields,
                 "outputs",
@@ -237,10 +248,20 @@ public final class DdlRenderer {
     private static Map<String, Object> output(StageSpec.Output output, NamespaceName own) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", output.name());
-        if (!output.stream().namespace().equals(own)) {
-            fields.put("namespace", output.stream().namespace().value());
+        QualifiedName stream = output.stream();
+        if (stream != null) {
+            putIfSet(
+                    fields,
+                    "namespace",
+                    stream.namespace().equals(own) ? null : stream.namespace().value());
+            fields.put("stream", stream.name().value());
         }
-        fields.put("stream", output.stream().name().value());
+        if (output.optional()) {
+            fields.put("optional", true);
+        }
+        if (output.many()) {
+            fields.put("many", true);
+        }
         return fields;
     }
 

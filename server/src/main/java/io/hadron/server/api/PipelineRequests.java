@@ -191,7 +191,8 @@ final class PipelineRequests {
                                 .addAllStages(
                                         pipeline.spec().stages().stream()
                                                 .map(StageSpec::name)
-                                                .toList()));
+                                                .toList())
+                                .addAllWaits(waits(pipeline)));
             }
         }
         if (response.getPipelinesCount() == 0 && !request.getName().isEmpty()) {
@@ -201,6 +202,13 @@ final class PipelineRequests {
                             + Names.quoted(request.getNamespace() + "/" + request.getName()));
         }
         return response.build();
+    }
+
+    private static List<String> waits(PipelineInfo pipeline) {
+        return pipeline.spec().stages().stream()
+                .filter(stage -> stage.await() != null)
+                .map(StageSpec::name)
+                .toList();
     }
 
     private static boolean matches(String wanted, String found) {

@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -81,6 +83,40 @@ final class PipelineRelations {
         return spec.triggers().isEmpty() || spec.triggers().contains(">");
     }
 
+    /**
+     * Returns the streams that get a record from every instance that succeeds. A branch or an empty
+     * list can end a ring through the other streams.
+     */
+    static List<QualifiedName> alwaysWritten(PipelineSpec spec) {
+        Set<String> avoidable = new TreeSet<>();
+        int known;
+        do {
+            known = avoidable.size();
+            for (StageSpec stage : spec.stages()) {
+                boolean mayNotRun =
+                        stage.each() != null
+                                || !stage.onFailure().isEmpty()
+                                || stage.dependencies().stream()
+                                        .map(String::valueOf)
+                                        .anyMatch(avoidable::contains);
+                stage.outputs().stream()
+                        .filter(output -> mayNotRun || output.optional())
+                        .forEach(output -> avoidable.add(stage.name() + "." + output.name()));
+            }
+        } while (avoidable.size() > known && spec.stages().size() <= PipelineSpec.MAX_STAGES);
+        List<QualifiedName> streams = new ArrayList<>();
+        for (StageSpec stage : spec.stages()) {
+            for (StageSpec.Output output : stage.outputs()) {
+                if (output.stream() != null
+                        && !output.many()
+                        && !avoidable.contains(stage.name() + "." + output.name())) {
+                    streams.add(output.stream());
+                }
+            }
+        }
+        return streams;
+    }
+
     private static QualifiedName input(ObjectRef pipeline, PipelineSpec spec) {
         return pipeline.qualified().sibling(spec.input());
     }
@@ -115,10 +151,10 @@ final class PipelineRelations {
         for (int i = 0; i < spec.stages().size(); i++) {
             List<StageSpec.Output> outputs = spec.stages().get(i).outputs();
             for (int j = 0; j < outputs.size(); j++) {
-                checkTarget(
-                        change,
-                        StageRules.path(i) + ".outputs[" + j + "]",
-                        outputs.get(j).stream());
+                QualifiedName stream = outputs.get(j).stream();
+                if (stream != null) {
+                    checkTarget(change, StageRules.path(i) + ".outputs[" + j + "]", stream);
+                }
             }
         }
     }
@@ -165,10 +201,9 @@ final class PipelineRelations {
         pipelines.forEach((ref, spec) ->
                 feeds.put(
                         ref,
-                        spec.stages().stream()
-                                .flatMap(stage -> stage.outputs().stream())
-                                .flatMap(output ->
-                                        takesAll.getOrDefault(output.stream(), List.of()).stream())
+                        alwaysWritten(spec).stream()
+                                .flatMap(
+                                        stream -> takesAll.getOrDefault(stream, List.of()).stream())
                                 .distinct()
                                 .toList()));
         for (List<ObjectRef> ring : Rings.in(feeds)) {

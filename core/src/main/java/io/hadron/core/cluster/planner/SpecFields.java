@@ -166,28 +166,46 @@ final class SpecFields {
         Map<String, String> fields = labels(labels);
         fields.put("spec.input", spec.input().value());
         fields.put("spec.triggers", joined(spec.triggers()));
+        putIfSet(fields, "spec.unique", spec.unique() ? "key" : null);
         fields.put("spec.maxParallel", Integer.toString(spec.maxParallel()));
         fields.put("spec.ordering", spec.ordering().text());
         fields.put("spec.start", spec.start().toString());
         fields.put("spec.history", Integer.toString(spec.history()));
         putIfSet(fields, "spec.deadLetter", spec.deadLetter());
         fields.put("spec.stages", joined(spec.stages().stream().map(StageSpec::name).toList()));
-        for (StageSpec stage : spec.stages()) {
-            String path = "spec.stages." + stage.name();
-            fields.put(path + ".after", joined(stage.after()));
-            fields.put(path + ".dependencies", joined(stage.dependencies()));
-            fields.put(
-                    path + ".outputs",
-                    joined(
-                            stage.outputs().stream()
-                                    .map(output -> output.name() + " to " + output.stream())
-                                    .toList()));
-            fields.put(path + ".timeout", DurationText.format(stage.timeout()));
-            fields.put(path + ".retry.maxAttempts", Integer.toString(stage.maxAttempts()));
-            fields.put(path + ".retry.backoff.from", DurationText.format(stage.backoff().from()));
-            fields.put(path + ".retry.backoff.to", DurationText.format(stage.backoff().to()));
-        }
+        spec.stages().forEach(stage -> stage(fields, stage));
         return fields;
+    }
+
+    private static void stage(Map<String, String> fields, StageSpec stage) {
+        String path = "spec.stages." + stage.name();
+        fields.put(path + ".after", joined(stage.after()));
+        fields.put(path + ".dependencies", joined(stage.dependencies()));
+        putIfSet(
+                fields,
+                path + ".onFailure",
+                stage.onFailure().isEmpty() ? null : joined(stage.onFailure()));
+        putIfSet(fields, path + ".each", stage.each());
+        StageSpec.Await await = stage.await();
+        if (await != null) {
+            fields.put(path + ".await.types", joined(await.types()));
+            putIfSet(fields, path + ".await.timeout", text(await.timeout()));
+            return;
+        }
+        fields.put(
+                path + ".outputs",
+                joined(stage.outputs().stream().map(SpecFields::output).toList()));
+        fields.put(path + ".timeout", DurationText.format(stage.timeout()));
+        fields.put(path + ".retry.maxAttempts", Integer.toString(stage.maxAttempts()));
+        fields.put(path + ".retry.backoff.from", DurationText.format(stage.backoff().from()));
+        fields.put(path + ".retry.backoff.to", DurationText.format(stage.backoff().to()));
+    }
+
+    private static String output(StageSpec.Output output) {
+        return output.name()
+                + (output.optional() ? " (optional)" : "")
+                + (output.many() ? " (many)" : "")
+                + (output.stream() == null ? "" : " to " + output.stream());
     }
 
     private static Map<String, String> namespace(Target.NamespaceTarget namespace) {

@@ -199,9 +199,8 @@ final class WorkRelations {
                         feeds,
                         spec.input().value(),
                         ref,
-                        spec.stages().stream()
-                                .flatMap(stage -> stage.outputs().stream())
-                                .map(output -> ObjectRef.stream(output.stream()))
+                        PipelineRelations.alwaysWritten(spec).stream()
+                                .map(ObjectRef::stream)
                                 .toList());
             }
         });

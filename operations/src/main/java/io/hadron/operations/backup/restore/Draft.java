@@ -122,11 +122,13 @@ record Draft(
         }
         for (JsonNode stage : spec().path("stages")) {
             for (JsonNode output : stage.path("outputs")) {
-                outputs.add(
-                        new ObjectRef(
-                                "Stream",
-                                output.path("namespace").asText(ref.namespace()),
-                                output.path("stream").asText()));
+                if (output.has("stream")) {
+                    outputs.add(
+                            new ObjectRef(
+                                    "Stream",
+                                    output.path("namespace").asText(ref.namespace()),
+                                    output.path("stream").asText()));
+                }
             }
         }
         return outputs;
