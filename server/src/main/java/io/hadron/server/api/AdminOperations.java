@@ -358,14 +358,15 @@ public final class AdminOperations {
     private static Needs ordering(PipelineOrderRequest request) {
         Needs manage = Needs.pipeline(Right.MANAGE, request.getAt());
         return switch (request.getOrder()) {
-            case ORDER_PAUSE,
-                    ORDER_RESUME,
-                    ORDER_RETRY,
-                    ORDER_RETRY_LATEST,
-                    ORDER_RERUN_LATEST,
-                    ORDER_COMPENSATE ->
+            case ORDER_PAUSE, ORDER_RESUME, ORDER_RETRY, ORDER_RETRY_LATEST ->
                     manage.or(CLUSTER_OPERATE);
-            case ORDER_CANCEL, ORDER_RERUN, ORDER_MISSING, UNRECOGNIZED -> manage;
+            case ORDER_CANCEL,
+                    ORDER_COMPENSATE,
+                    ORDER_RERUN,
+                    ORDER_RERUN_LATEST,
+                    ORDER_MISSING,
+                    UNRECOGNIZED ->
+                    manage;
         };
     }
 }
