@@ -3,6 +3,7 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.HeapOverfilledException;
+import io.hadron.control.shard.Sha256;
 import io.hadron.core.machine.StateTable;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.partition.ids.BatchIds;
@@ -16,7 +17,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ public final class IdState {
     private final ReplicaLog log;
     private final Dedupe.IdKind kind;
     private final IdIndex index;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.create();
 
     /** The stored index was complete below this offset when it was loaded. */
     private final long loadedEnd;
@@ -127,14 +127,6 @@ public final class IdState {
     /** Uncommitted records do not push older ids out, since they may be cut off. */
     void expire(Dedupe dedupe, long keptFromMs) {
         index.expire(keptFromMs, dedupe.maxIds() + log.endOffset() - log.committedEnd());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
     }
 
     private final class Rows implements StateTable {
