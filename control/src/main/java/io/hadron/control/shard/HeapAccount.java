@@ -142,6 +142,11 @@ public final class HeapAccount {
         return used(Use.BACKLOG) > mostBacklog(heapBytes) / 5 * 4; // the rest is for snapshots
     }
 
+    /** Returns the bytes by which the lists of admitted instances may still grow the backlogs. */
+    public long listRoom(long heapBytes) {
+        return Math.max(0, heapBytes / 2 - used(Use.BACKLOG));
+    }
+
     private static long mostBacklog(long heapBytes) {
         return heapBytes / 16 * 7;
     }

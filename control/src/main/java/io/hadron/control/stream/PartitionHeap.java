@@ -64,6 +64,11 @@ public final class PartitionHeap {
         return account.room(heapBytes(), ownBytes);
     }
 
+    /** Returns the bytes that one pipeline on this partition has left for new lists. */
+    public long listRoom() {
+        return account.part(account.listRoom(heapBytes()));
+    }
+
     public boolean isBacklogOutgrown() {
         return account.hasOutgrown(heapBytes());
     }
