@@ -2,17 +2,16 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
-import io.hadron.core.model.ObjectName;
-import io.hadron.core.model.QualifiedName;
-import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineEntry.Completed;
 import io.hadron.core.pipeline.PipelineEntry.Failed;
 import io.hadron.core.pipeline.PipelineEntry.GivenUp;
 import io.hadron.core.pipeline.PipelineEntry.Out;
+import io.hadron.core.pipeline.PipelineEntry.Piece;
 import io.hadron.core.pipeline.PipelineEntry.Ref;
 import io.hadron.core.pipeline.PipelineEntry.Taken;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Objects;
 
 /** Applies the entries that begin and end the attempts at a stage. */
 final class AttemptApplier {
@@ -43,46 +42,75 @@ final class AttemptApplier {
                 "%d outputs instead of %d",
                 entry.outputs().size(),
                 declared);
+        if (declared > 0) {
+            StageRun.Result[] results = new StageRun.Result[declared];
+            for (int i = 0; i < declared; i++) {
+                Out out = entry.outputs().get(i);
+                results[i] =
+                        result(
+                                pipeline,
+                                run,
+                                entry.ref(),
+                                i,
+                                new Piece(i, out.target(), out.size()));
+            }
+            run.results = results;
+        }
+        done(pipeline, run, entry.atMs(), entry.tookMs());
+    }
+
+    void produced(Pipeline pipeline, PipelineEntry.Produced entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        Invariant.check(
+                run.instance.flow != null, "instance %d is no workflow", run.instance.offset);
+        StageRun.Result[] results = new StageRun.Result[entry.pieces().size()];
+        Arrays.setAll(results, i -> result(pipeline, run, entry.ref(), i, entry.pieces().get(i)));
+        run.results = results.length == 0 ? null : results;
+        run.absent = (char) entry.absent();
+        done(pipeline, run, entry.atMs(), entry.tookMs());
+    }
+
+    private static void done(Pipeline pipeline, StageRun run, long atMs, long tookMs) {
         StageQueue queue = pipeline.queue(run);
         queue.remove(run);
         queue.done++;
         run.state = StageRun.State.DONE;
-        run.results = declared == 0 ? null : addOutputs(pipeline, run, entry);
-        pipeline.instances.note(
-                run.instance, note(run, Note.Kind.DONE, entry.atMs(), entry.tookMs(), ""));
-        pipeline.advance(run.instance, entry.atMs());
+        if (run.item < 0) {
+            pipeline.instances.note(run.instance, run.ended(Note.Kind.DONE, atMs, tookMs, ""));
+        }
+        pipeline.advance(run.instance, atMs);
     }
 
-    private StageRun.Result[] addOutputs(Pipeline pipeline, StageRun run, Completed entry) {
+    private StageRun.Result result(
+            Pipeline pipeline, StageRun run, Ref ref, int index, Piece piece) {
         Instance instance = run.instance;
-        List<StageSpec.Output> declared = run.spec().outputs();
-        StageRun.Result[] results = new StageRun.Result[declared.size()];
-        for (int i = 0; i < results.length; i++) {
-            Out out = entry.outputs().get(i);
-            Blob blob = payloads.next(out.size());
-            results[i] = new StageRun.Result();
-            results[i].partition = out.target().partition();
-            results[i].kept = instance.graph.keeps(run.stage, i) ? payloads.hold(blob) : null;
+        Blob blob = payloads.next(piece.size());
+        StageRun.Result result = new StageRun.Result();
+        result.output = piece.output();
+        result.kept = instance.graph.keeps(run.stage, piece.output()) ? payloads.hold(blob) : null;
+        TargetPartition target = piece.target();
+        if (target != null) {
+            result.partition = target.partition();
             outputs.add(
-                    out.target(),
-                    declared.get(i).stream(),
+                    target,
+                    Objects.requireNonNull(run.spec().outputs().get(piece.output()).stream()),
                     new Output(
                             blob,
                             pipeline.name,
-                            entry.ref(),
+                            ref,
                             instance.run,
-                            i,
+                            index,
                             instance.hops + 1,
                             null));
         }
-        return results;
+        return result;
     }
 
     void failed(Pipeline pipeline, Failed entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
         Invariant.check(
                 run.hasAttemptsLeft(), "a retry after the last of %d attempts", run.attempts);
-        endAttempt(pipeline, run, entry.atMs(), entry.tookMs(), entry.reason());
+        pipeline.endAttempt(run, entry.atMs(), entry.tookMs(), entry.reason());
         run.state = StageRun.State.READY;
         run.dueMs = entry.dueMs();
         pipeline.queue(run).add(run);
@@ -90,72 +118,16 @@ final class AttemptApplier {
 
     void givenUp(Pipeline pipeline, GivenUp entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
-        endAttempt(pipeline, run, entry.atMs(), entry.tookMs(), entry.reason());
-        TargetPartition target = pipeline.deadLetter;
-        ObjectName letters = pipeline.graph().spec().deadLetter();
-        if (target == null || letters == null) {
-            pipeline.park(run, entry.atMs(), "");
-            pipeline.advance(run.instance, entry.atMs());
-        } else {
-            deadLetter(
-                    pipeline,
-                    run,
-                    entry,
-                    target,
-                    QualifiedName.parse(pipeline.name).sibling(letters));
-        }
-    }
-
-    private void deadLetter(
-            Pipeline pipeline,
-            StageRun run,
-            GivenUp entry,
-            TargetPartition target,
-            QualifiedName stream) {
-        Instance instance = run.instance;
-        instance.runs[run.stage] = null;
-        Output.Letter letter = new Output.Letter(run.spec().name(), run.attempts, entry.reason());
-        outputs.add(
-                target,
-                stream,
-                new Output(
-                        instance.root,
-                        pipeline.name,
-                        entry.ref(),
-                        instance.run,
-                        -1,
-                        instance.hops + 1,
-                        letter));
-        pipeline.instances.note(
-                instance,
-                new Note(
-                        entry.atMs(),
-                        Note.Kind.DEAD_LETTERED,
-                        run.stage,
-                        run.attempts,
-                        0,
-                        "",
-                        stream.toString()));
-        pipeline.end(instance, Phase.DEAD_LETTERED, Pipeline.Count.DEAD_LETTERED, entry.atMs());
-    }
-
-    private static void endAttempt(
-            Pipeline pipeline, StageRun run, long atMs, long tookMs, String reason) {
-        StageQueue queue = pipeline.queue(run);
-        queue.remove(run);
-        queue.failed++;
-        pipeline.instances.note(run.instance, note(run, Note.Kind.FAILED, atMs, tookMs, reason));
-    }
-
-    private static Note note(StageRun run, Note.Kind kind, long atMs, long tookMs, String text) {
-        return new Note(atMs, kind, run.stage, run.attempts, tookMs, run.worker, text);
+        pipeline.endAttempt(run, entry.atMs(), entry.tookMs(), entry.reason());
+        pipeline.setbacks.giveUp(run, entry.atMs(), entry.reason());
+        pipeline.goOn(run.instance, entry.atMs());
     }
 
     /** Returns the stage of an entry. It must have this state, in an instance that runs. */
     private static StageRun run(Pipeline pipeline, Ref ref, StageRun.State expected) {
         Instance instance = pipeline.instance(ref.offset());
         instance.checkStage(ref.stage());
-        StageRun run = instance.runs[ref.stage()];
+        StageRun run = instance.task(ref.stage(), ref.item());
         if (run == null || run.state != expected) {
             throw new InvariantViolation(
                     "stage "

@@ -40,10 +40,14 @@ final class Attempts {
 
     PipelineStep report(PipelineInput.Report report) {
         Worker worker = report.worker();
-        if (report instanceof PipelineInput.TakeDurably && worker.isPaused()) {
+        if (report instanceof PipelineInput.TakeDurably
+                && (worker.isPaused() || isPresumed(worker, report.token()))) {
             giveBack(worker, report.token());
         }
         Offer offer = take(worker, report.token());
+        if (offer != null) {
+            offer.presumed = false;
+        }
         switch (report) {
             case PipelineInput.Take _ -> {}
             case PipelineInput.TakeDurably _ -> record.hurry();
@@ -56,6 +60,19 @@ final class Attempts {
                 release(worker, in.token());
                 if (offer != null) {
                     complete(offer, in);
+                }
+            }
+            case PipelineInput.Produce in -> {
+                release(worker, in.token());
+                if (offer != null) {
+                    record.decide(
+                            new PipelineEntry.Produced(
+                                    offer.ref(),
+                                    clock.nowMs(),
+                                    Math.max(0, in.tookMs()),
+                                    in.absent(),
+                                    in.pieces()),
+                            in.bytes());
                 }
             }
             case PipelineInput.Fail in -> {
@@ -78,6 +95,26 @@ final class Attempts {
             limit(offer, clock.nowMs() + offer.run.spec().timeout().toMillis());
         }
         return offer;
+    }
+
+    /**
+     * Counts the attempts that workers may have begun without a report, so that a compensation
+     * waits for them.
+     */
+    void presumeTaken(Instance instance) {
+        for (StageRun task : instance.tasks()) {
+            Offer offer = task.offer;
+            if (offer != null
+                    && !offer.isTaken()
+                    && !instance.graph.flow.recovering.get(task.stage)) {
+                offer.presumed = take(offer.worker, offer.token) != null;
+            }
+        }
+    }
+
+    private boolean isPresumed(Worker worker, long token) {
+        Offer offer = crews.live(worker, token);
+        return offer != null && offer.presumed;
     }
 
     private void extend(Offer offer, long moreMs) {
@@ -105,7 +142,7 @@ final class Attempts {
     private void fail(Ref ref, StageRun run, long tookMs, String reason, Retry retry) {
         long now = clock.nowMs();
         long took = Math.max(0, tookMs);
-        String text = shorten(reason);
+        String text = Note.shorten(reason);
         record.decide(
                 switch (run.hasAttemptsLeft() ? retry : new Retry.Never()) {
                     case Retry.Never _ -> new GivenUp(ref, now, took, text);
@@ -124,17 +161,13 @@ final class Attempts {
         return delayMs == 0 ? 0 : clock.nowMs() + Math.min(delayMs, Backoff.LONGEST.toMillis());
     }
 
-    private static String shorten(String reason) {
-        int length = Math.min(reason.length(), PipelineLimits.REASON_LENGTH);
-        if (length > 0 && Character.isHighSurrogate(reason.charAt(length - 1))) {
-            length--;
-        }
-        return reason.substring(0, length);
-    }
-
     void giveBack(Worker worker, long token) {
         Offer offer = crews.live(worker, token);
         if (offer != null && offer.isTaken()) {
+            if (offer.presumed) {
+                release(worker, token);
+                interrupt(offer.ref(), offer.run, "cancelled before the worker began");
+            }
             return;
         }
         if (offer != null) {
@@ -171,9 +204,8 @@ final class Attempts {
     void failInherited(Pipeline pipeline) {
         for (StageRun run : taken(pipeline)) {
             // A dead letter of a parallel stage may have ended the instance.
-            if (run.equals(run.instance.runs[run.stage])) {
-                Ref ref = new Ref(pipeline.id, run.instance.offset, run.stage);
-                interrupt(ref, run, "the partition got a new leader");
+            if (!run.instance.phase.isEnded()) {
+                interrupt(pipeline.ref(run), run, "the partition got a new leader");
             }
         }
     }
@@ -183,7 +215,9 @@ final class Attempts {
         for (Instance instance : pipeline.instances.all.values()) {
             for (StageRun run : instance.runs) {
                 if (run != null && run.state == StageRun.State.TAKEN) {
-                    taken.add(run);
+                    run.tasks().stream()
+                            .filter(task -> task.state == StageRun.State.TAKEN)
+                            .forEach(taken::add);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event or an output, by its place in the payloads of a log record. The machine never sees the
@@ -33,5 +34,18 @@ public final class Blob {
 
     int at() {
         return at;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Blob blob
+                && span.equals(blob.span)
+                && at == blob.at
+                && size == blob.size;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * at + size;
     }
 }

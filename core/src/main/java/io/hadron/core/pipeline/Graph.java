@@ -15,6 +15,8 @@ public final class Graph {
     private final int[][] predecessors;
     private final boolean[][] kept;
 
+    final FlowGraph flow;
+
     /** The open and ended instances of this revision. */
     int users;
 
@@ -29,11 +31,12 @@ public final class Graph {
             kept[i] = new boolean[stage(i).outputs().size()];
         }
         for (StageSpec stage : spec.stages()) {
-            for (StageSpec.Dependency needed : stage.dependencies()) {
+            for (StageSpec.Dependency needed : stage.needs()) {
                 int from = spec.stageIndex(needed.stage());
                 kept[from][stage(from).outputIndex(needed.output())] = true;
             }
         }
+        this.flow = new FlowGraph(spec, predecessors);
     }
 
     public long revision() {

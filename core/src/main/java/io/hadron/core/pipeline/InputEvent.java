@@ -8,11 +8,24 @@ package io.hadron.core.pipeline;
  * @param dueMs the end of the event's delay; 0 = none
  * @param truncated the event is too large, and its bytes lack the value
  * @param size of its bytes
+ * @param keyCheck 64 bits of the SHA-256 of the key, in a pipeline that finds instances by key; 0 =
+ *     unknown
  */
 public record InputEvent(
-        long offset, long keyHash, int hops, long dueMs, boolean truncated, int size) {
+        long offset,
+        long keyHash,
+        int hops,
+        long dueMs,
+        boolean truncated,
+        int size,
+        long keyCheck) {
     /** The hash of an event without a key. */
     public static final long NO_KEY = 0;
+
+    public InputEvent(
+            long offset, long keyHash, int hops, long dueMs, boolean truncated, int size) {
+        this(offset, keyHash, hops, dueMs, truncated, size, 0);
+    }
 
     /**
      * Combines two hashes of a key. The result is never {@link #NO_KEY}.
@@ -27,7 +40,7 @@ public record InputEvent(
     InputEvent at(long nowMs) {
         return dueMs == 0 || dueMs > nowMs
                 ? this
-                : new InputEvent(offset, keyHash, hops, 0, truncated, size);
+                : new InputEvent(offset, keyHash, hops, 0, truncated, size, keyCheck);
     }
 
     /** Returns the partition that publishers choose for the key. */

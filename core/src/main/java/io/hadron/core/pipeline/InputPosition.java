@@ -16,6 +16,14 @@ final class InputPosition {
     /** The next offset to look at. */
     long head;
 
+    /**
+     * Instances have started below the head, and lack the awaited events from here on; -1 = none.
+     */
+    long rereadFrom = -1;
+
+    /** The offset after the last event that an instance has received. */
+    long receivedTo;
+
     InputPosition(long head) {
         this.head = head;
     }

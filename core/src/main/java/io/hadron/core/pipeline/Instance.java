@@ -25,21 +25,24 @@ final class Instance {
     /** Lines that the timeline has beyond one for each stage. */
     private static final int EXTRA_NOTES = 48;
 
-    private static final Note[] NO_NOTES = {};
+    static final Note[] NO_NOTES = {};
 
     final long offset;
-    final Graph graph;
+    Graph graph;
 
     /** See {@link InputEvent#hash}. */
     final long keyHash;
 
-    /** By position; null = the stage is not ready yet. */
-    final @Nullable StageRun[] runs;
+    /** By position; null = the stage is not ready yet. Empty while the instance is packed. */
+    @Nullable StageRun[] runs;
+
+    /** Null unless the instance belongs to a workflow. */
+    @Nullable Flow flow;
 
     Blob root;
     Phase phase = Phase.QUEUED;
     int run = 1;
-    int hops;
+    short hops;
     long startedMs;
 
     /** The end of the event's delay, or 0; for an ended instance, the time of its end. */
@@ -68,14 +71,60 @@ final class Instance {
 
     void checkStage(int stage) {
         Invariant.check(
-                stage >= 0 && stage < runs.length, "instance %d has no stage %d", offset, stage);
+                stage >= 0 && stage < graph.size(), "instance %d has no stage %d", offset, stage);
     }
 
     /** Tells whether this stage is parked; without a stage, whether any is. */
     boolean isParked(OptionalInt stage) {
-        return stage.isPresent()
-                ? is(stage.getAsInt(), StageRun.State.PARKED)
-                : count(StageRun.State.PARKED) > 0;
+        for (StageRun each : runs) {
+            if (each != null
+                    && each.stage == stage.orElse(each.stage)
+                    && each.has(StageRun.State.PARKED)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    Flow flow() {
+        return Objects.requireNonNull(flow);
+    }
+
+    /** Returns the runs of all stages and items. */
+    List<StageRun> tasks() {
+        List<StageRun> tasks = new ArrayList<>();
+        for (StageRun each : runs) {
+            if (each != null) {
+                tasks.addAll(each.tasks());
+            }
+        }
+        return tasks;
+    }
+
+    /** Returns the run of a stage or of its item, or null. */
+    @Nullable StageRun task(int stage, int item) {
+        if (runs[stage] instanceof EachRun each) {
+            return item >= 0 && item < each.tasks().size() ? each.tasks().get(item) : null;
+        }
+        return item < 0 ? runs[stage] : null;
+    }
+
+    /** Tells whether a cancellation keeps the stage from further attempts. */
+    boolean cancels(int stage) {
+        return flow != null && flow.cancelling && !graph.flow.recovering.get(stage);
+    }
+
+    /** Returns why a stage or item was given up; empty if the timeline has dropped the line. */
+    String reason(int stage, OptionalInt item) {
+        for (int i = notes.length - 1; i >= 0; i--) {
+            Note note = notes[i];
+            if (note.stage() == stage
+                    && note.kind() == Note.Kind.GIVEN_UP
+                    && note.item() == item.orElse(note.item())) {
+                return note.text();
+            }
+        }
+        return "";
     }
 
     boolean is(int stage, StageRun.State state) {
@@ -122,23 +171,25 @@ final class Instance {
     /** Returns all payloads that the instance keeps, in the order of {@link #replaceBlobs}. */
     List<Blob> blobs() {
         List<Blob> all = new ArrayList<>(4);
-        replaceBlobs(blob -> {
-            all.add(blob);
-            return blob;
-        });
+        PackedInstance.readable(this)
+                .replaceBlobs(blob -> {
+                    all.add(blob);
+                    return blob;
+                });
         return all;
     }
 
     void replaceBlobs(UnaryOperator<Blob> replacement) {
         root = replacement.apply(root);
         for (StageRun each : runs) {
-            if (each != null && each.results != null) {
-                for (StageRun.Result result : each.results) {
-                    if (result.kept != null) {
-                        result.kept = replacement.apply(result.kept);
-                    }
-                }
+            if (each instanceof EachRun) {
+                each.tasks().forEach(item -> item.replaceBlobs(replacement));
+            } else if (each != null) {
+                each.replaceBlobs(replacement);
             }
+        }
+        if (flow != null) {
+            flow.mail().forEach(mail -> mail.blob = replacement.apply(mail.blob));
         }
     }
 
@@ -152,6 +203,9 @@ final class Instance {
 
     /** Estimates the heap for the instance, without the runs of its unfinished stages. */
     long heapBytes() {
+        if (flow != null) {
+            return flow.heapBytes;
+        }
         long bytes = 190 + 4L * runs.length;
         for (Note note : notes) {
             bytes += note.heapBytes();

@@ -5,6 +5,7 @@ import io.hadron.core.model.Ordering;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +31,7 @@ final class InstanceTable {
     final SequencedSet<Instance> history = new LinkedHashSet<>();
 
     int running;
+    int waiting;
     long historyBytes;
 
     /** Estimates of the heap for all instances, and for the ended ones. */
@@ -136,7 +138,8 @@ final class InstanceTable {
             case DELAYED -> delayed.remove(instance);
             case QUEUED -> queued.remove(instance);
             case RUNNING -> running--;
-            case DONE, CANCELLED, DEAD_LETTERED -> {
+            case WAITING -> waiting--;
+            case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.remove(instance);
                 historyBytes -= instance.storedBytes();
                 historyHeapBytes -= instance.heapBytes();
@@ -152,7 +155,8 @@ final class InstanceTable {
             case DELAYED -> delayed.add(instance);
             case QUEUED -> queued.add(instance);
             case RUNNING -> running++;
-            case DONE, CANCELLED, DEAD_LETTERED -> {
+            case WAITING -> waiting++;
+            case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.add(instance);
                 historyBytes += instance.storedBytes();
                 historyHeapBytes += instance.heapBytes();
@@ -166,7 +170,7 @@ final class InstanceTable {
         all.put(instance.offset, instance);
         heapBytes += instance.heapBytes();
         enter(instance);
-        if (instance.count(StageRun.State.PARKED) > 0) {
+        if (instance.isParked(OptionalInt.empty())) {
             parked.add(instance);
         }
     }

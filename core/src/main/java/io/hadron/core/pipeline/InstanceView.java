@@ -4,13 +4,14 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An instance, for reading. It is valid until the next change. */
 public final class InstanceView {
     private final Instance instance;
+    private @Nullable Instance unpacked;
 
     /** The state of a stage within an instance. */
     public enum StageState {
@@ -20,14 +21,23 @@ public final class InstanceView {
         READY,
         RUNNING,
         PARKED,
-        DONE
+        DONE,
+        WAITING,
+        SKIPPED,
+        /** The stage was given up, and is left to the stages with {@code onFailure}. */
+        FAILED,
+        /** The stage will not run, after a failure or a cancellation. */
+        STOPPED
     }
 
     /**
      * One stage.
      *
-     * @param atMs the start of a running attempt; for a ready stage, the end of its back-off or 0
+     * @param atMs the start of a running attempt; for a ready stage, the end of its back-off or 0;
+     *     for a wait, its time limit or 0
      * @param waitsFor the dependencies and stages that are not done
+     * @param detail why the stage is skipped or stopped
+     * @param items null unless the stage has {@code each} and has begun
      */
     public record Stage(
             String name,
@@ -36,13 +46,23 @@ public final class InstanceView {
             long atMs,
             String worker,
             List<String> waitsFor,
-            List<Place> outputs) {}
+            List<Place> outputs,
+            String detail,
+            @Nullable Items items) {}
+
+    /** The numbers of the items of a stage. */
+    public record Items(int all, int done, int givenUp) {}
 
     /**
      * An output in its stream. The offset is -1 while it is on its way, and -2 if it is there at an
-     * offset that no leader has logged.
+     * offset that no leader has logged. A list has a count, and the place of its first record.
      */
-    public record Place(String name, QualifiedName stream, int partition, long offset) {}
+    public record Place(
+            String name,
+            @Nullable QualifiedName stream,
+            int partition,
+            long offset,
+            OptionalInt count) {}
 
     InstanceView(Instance instance) {
         this.instance = instance;
@@ -87,60 +107,53 @@ public final class InstanceView {
     }
 
     /**
-     * Tells whether the stage is ready, running or parked; with {@code parked}, whether it is
-     * parked.
+     * Tells whether the stage is ready, waiting, running or parked; with {@code parked}, whether it
+     * is parked.
      */
     public boolean isAt(String stage, boolean parked) {
         int index = instance.graph.spec().stageIndex(stage);
-        StageRun run = index < 0 ? null : instance.runs[index];
+        StageRun run = index < 0 ? null : unpacked().runs[index];
         return run != null
-                && (parked ? run.state == StageRun.State.PARKED : run.state != StageRun.State.DONE);
+                && (parked
+                        ? run.has(StageRun.State.PARKED)
+                        : !run.state.isEnded() && !instance.phase.isEnded());
     }
 
     public List<Note> notes() {
-        return List.of(instance.notes);
+        return List.of(unpacked().notes);
+    }
+
+    /** Tells whether the instance has begun, and has a stage with {@code onFailure}. */
+    public boolean canCompensate() {
+        return Orders.canCompensate(unpacked());
+    }
+
+    public boolean isCancelling() {
+        return instance.flow != null && instance.flow.cancelling;
     }
 
     public List<Stage> stages() {
-        return IntStream.range(0, instance.runs.length).mapToObj(this::stage).toList();
+        StageViews views = new StageViews(unpacked(), new Outlook(unpacked()));
+        return IntStream.range(0, instance.graph.size()).mapToObj(views::stage).toList();
     }
 
-    private Stage stage(int index) {
-        StageSpec spec = instance.graph.stage(index);
-        StageRun run = instance.runs[index];
-        if (run == null) {
-            return new Stage(spec.name(), StageState.PENDING, 0, 0, "", waitsFor(spec), List.of());
+    /** Returns the stages that may still run. */
+    public List<StageSpec> stagesLeft() {
+        Outlook outlook = new Outlook(unpacked());
+        List<StageSpec> left = new ArrayList<>();
+        for (int stage = 0; stage < instance.graph.size(); stage++) {
+            if (outlook.of(stage) != StageRun.State.DONE
+                    && outlook.of(stage) != StageRun.State.SKIPPED) {
+                left.add(instance.graph.stage(stage));
+            }
         }
-        List<Place> places = new ArrayList<>();
-        for (StageRun.Result result : run.results()) {
-            StageSpec.Output output = spec.outputs().get(places.size());
-            places.add(new Place(output.name(), output.stream(), result.partition, result.offset));
-        }
-        StageState state =
-                switch (run.state) {
-                    case READY -> StageState.READY;
-                    case TAKEN -> StageState.RUNNING;
-                    case PARKED -> StageState.PARKED;
-                    case DONE -> StageState.DONE;
-                };
-        return new Stage(
-                spec.name(),
-                state,
-                run.attempts,
-                run.isActive() ? run.dueMs : 0,
-                run.worker,
-                List.of(),
-                places);
+        return left;
     }
 
-    private List<String> waitsFor(StageSpec spec) {
-        Predicate<String> open =
-                name -> !instance.is(instance.graph.spec().stageIndex(name), StageRun.State.DONE);
-        return Stream.concat(
-                        spec.after().stream().filter(open),
-                        spec.dependencies().stream()
-                                .filter(needed -> open.test(needed.stage()))
-                                .map(String::valueOf))
-                .toList();
+    private Instance unpacked() {
+        if (unpacked == null) {
+            unpacked = PackedInstance.readable(instance);
+        }
+        return unpacked;
     }
 }

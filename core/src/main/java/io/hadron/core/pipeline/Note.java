@@ -6,9 +6,17 @@ package io.hadron.core.pipeline;
  * @param stage position of the stage; {@link #NO_STAGE} = the whole instance
  * @param attempt from 1; for a rerun, the number of the new run
  * @param who the worker, or the client of an operator
+ * @param item see {@link PipelineEntry.Ref}
  */
 public record Note(
-        long atMs, Kind kind, int stage, int attempt, long tookMs, String who, String text) {
+        long atMs,
+        Kind kind,
+        int stage,
+        int attempt,
+        long tookMs,
+        String who,
+        String text,
+        int item) {
     public static final int NO_STAGE = -1;
 
     /** Replaces the reason of a failure while the heap is full. */
@@ -17,6 +25,23 @@ public record Note(
 
     public Note {
         text = text.equals(NOT_KEPT) ? NOT_KEPT : text; // all such lines share one string
+    }
+
+    Note(long atMs, Kind kind, int stage, int attempt, long tookMs, String who) {
+        this(atMs, kind, stage, attempt, tookMs, who, "", PipelineEntry.Ref.NO_ITEM);
+    }
+
+    /** Returns a line about the whole instance. */
+    static Note of(long atMs, Kind kind, String who, String text) {
+        return new Note(atMs, kind, NO_STAGE, 0, 0, who, text, PipelineEntry.Ref.NO_ITEM);
+    }
+
+    static String shorten(String reason) {
+        int length = Math.min(reason.length(), PipelineLimits.REASON_LENGTH);
+        if (length > 0 && Character.isHighSurrogate(reason.charAt(length - 1))) {
+            length--;
+        }
+        return reason.substring(0, length);
     }
 
     /** Estimates the heap for the line. A completion includes the run of its stage. */
@@ -32,6 +57,10 @@ public record Note(
         RETRIED,
         CANCELLED,
         RERUN,
-        DEAD_LETTERED
+        DEAD_LETTERED,
+        RECEIVED,
+        GIVEN_UP,
+        COMPENSATING,
+        REVISED
     }
 }

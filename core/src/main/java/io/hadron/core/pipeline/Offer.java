@@ -16,6 +16,9 @@ final class Offer {
     /** The end of the attempt's time limit; 0 until the worker takes the task. */
     long deadlineMs;
 
+    /** The attempt is counted, although the worker has not reported that it began. */
+    boolean presumed;
+
     /** The workers that have lost this task because they did not take it. */
     List<Worker> passed = List.of();
 
@@ -36,6 +39,6 @@ final class Offer {
     }
 
     PipelineEntry.Ref ref() {
-        return new PipelineEntry.Ref(worker.pipeline(), run.instance.offset, run.stage);
+        return new PipelineEntry.Ref(worker.pipeline(), run.instance.offset, run.stage, run.item);
     }
 }

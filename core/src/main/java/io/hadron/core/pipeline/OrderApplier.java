@@ -4,6 +4,7 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.pipeline.PipelineEntry.Order;
 import io.hadron.core.pipeline.PipelineEntry.Ordered;
 import java.util.BitSet;
+import java.util.OptionalInt;
 
 /** Applies one order of an operator to its instance. */
 final class OrderApplier {
@@ -22,7 +23,7 @@ final class OrderApplier {
     void apply() {
         entry.stage().ifPresent(instance::checkStage);
         Invariant.check(
-                instance.phase.isEnded() == (entry.order() == Order.RERUN),
+                instance.phase.isEnded() == entry.order().isRerun(),
                 "%s of an instance that is %s",
                 entry.order(),
                 instance.phase);
@@ -31,9 +32,10 @@ final class OrderApplier {
                 "instance %d cannot run without its event",
                 instance.offset);
         switch (entry.order()) {
-            case RETRY -> retry();
+            case COMPENSATE -> compensate();
+            case RETRY, RETRY_LATEST -> retry();
             case CANCEL -> cancel();
-            case RERUN -> rerun();
+            case RERUN, RERUN_LATEST -> rerun();
         }
     }
 
@@ -42,25 +44,70 @@ final class OrderApplier {
                 instance.isParked(entry.stage()),
                 "instance %d has no parked stage to retry",
                 instance.offset);
+        BitSet anew = anew(instance, entry.order(), entry.stage());
         for (StageRun run : instance.runs) {
             if (run != null
-                    && run.state == StageRun.State.PARKED
-                    && (entry.stage().isEmpty() || entry.stage().getAsInt() == run.stage)) {
-                pipeline.forget(run);
+                    && run.has(StageRun.State.PARKED)
+                    && entry.stage().orElse(run.stage) == run.stage) {
+                if (anew.get(run.stage)) {
+                    pipeline.forget(run);
+                } else {
+                    run.tasks().stream()
+                            .filter(item -> item.state == StageRun.State.PARKED)
+                            .forEach(item -> pipeline.change(item, StageRun.State.PENDING));
+                }
                 note(Note.Kind.RETRIED, run.stage, 0);
             }
         }
+        revise();
         if (instance.hops >= PipelineLimits.HOPS) {
             instance.hops = 0; // the operator allows a further chain
         }
-        if (instance.count(StageRun.State.PARKED) == 0) {
+        if (!instance.isParked(OptionalInt.empty())) {
             instances.parked.remove(instance);
         }
-        if (instance.phase == Phase.RUNNING) {
-            pipeline.advance(instance, entry.atMs());
-        } else {
-            instances.admit(instance);
+        pipeline.goOn(instance, entry.atMs());
+    }
+
+    /** Returns the stages of which a retry or a rerun keeps nothing. */
+    static BitSet anew(Instance instance, Order order, OptionalInt stage) {
+        if (order.isRerun() && stage.isPresent()) {
+            return instance.graph.from(stage.getAsInt());
         }
+        BitSet anew = new BitSet();
+        for (StageRun run : instance.runs) {
+            if (run != null && stage.orElse(run.stage) == run.stage) {
+                anew.set(run.stage, order.isRerun() || isAllParked(run));
+            }
+        }
+        return anew;
+    }
+
+    private static boolean isAllParked(StageRun run) {
+        return run.has(StageRun.State.PARKED)
+                && run.tasks().stream().allMatch(task -> task.state == StageRun.State.PARKED);
+    }
+
+    private void revise() {
+        Graph newest = pipeline.graph();
+        if (entry.order().isLatest() && !newest.equals(instance.graph)) {
+            new RevisionChange(instance, instance.graph, newest).apply(pipeline);
+            instances.note(
+                    instance,
+                    Note.of(
+                            entry.atMs(),
+                            Note.Kind.REVISED,
+                            entry.who().intern(),
+                            Long.toString(newest.revision())));
+        }
+    }
+
+    private void compensate() {
+        note(Note.Kind.COMPENSATING, Note.NO_STAGE, 0);
+        instance.flow().cancelling = true;
+        FlowStep step = new FlowStep(pipeline, instance, entry.atMs());
+        instance.graph.flow.order.stream().filter(instance::cancels).forEach(step::stop);
+        pipeline.goOn(instance, entry.atMs());
     }
 
     private void cancel() {
@@ -70,23 +117,29 @@ final class OrderApplier {
 
     private void rerun() {
         instances.move(instance, Phase.PARKED); // out of the history, before its size changes
-        BitSet again =
-                entry.stage().isEmpty() ? null : instance.graph.from(entry.stage().getAsInt());
+        BitSet anew = anew(instance, entry.order(), entry.stage());
         for (StageRun run : instance.runs) {
-            if (run != null && (again == null || again.get(run.stage))) {
+            if (run != null && anew.get(run.stage)) {
                 pipeline.forget(run);
+                pipeline.waits.rewind(
+                        instance, run.stage, entry.stage().equals(OptionalInt.of(run.stage)));
             }
+        }
+        if (instance.flow != null
+                && entry.stage().stream().noneMatch(instance.graph.flow.recovering::get)) {
+            instance.flow.cancelling = false;
         }
         instance.run++;
         instance.timeMs = 0;
         note(Note.Kind.RERUN, entry.stage().orElse(Note.NO_STAGE), instance.run);
+        revise();
+        pipeline.keys.add(instance);
         instances.joinLane(instance);
         instances.admit(instance);
     }
 
     private void note(Note.Kind kind, int stage, int attempt) {
         instances.note(
-                instance,
-                new Note(entry.atMs(), kind, stage, attempt, 0, entry.who().intern(), ""));
+                instance, new Note(entry.atMs(), kind, stage, attempt, 0, entry.who().intern()));
     }
 }

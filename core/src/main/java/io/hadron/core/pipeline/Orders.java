@@ -5,6 +5,8 @@ import io.hadron.core.pipeline.PipelineEntry.Order;
 import io.hadron.core.pipeline.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.PipelineEntry.PauseChanged;
 import io.hadron.core.pipeline.PipelineOutcome.Refusal;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,10 @@ final class Orders {
     private final PipelineState state;
     private final OpenRecord record;
     private final MachineClock clock;
+    private final Attempts attempts;
 
-    Orders(PipelineState state, OpenRecord record, MachineClock clock) {
+    Orders(PipelineState state, OpenRecord record, MachineClock clock, Attempts attempts) {
+        this.attempts = attempts;
         this.state = state;
         this.record = record;
         this.clock = clock;
@@ -27,10 +31,16 @@ final class Orders {
     }
 
     PipelineStep order(PipelineInput.OrderGiven input) {
-        Instance instance = state.require(input.pipeline()).instances.all.get(input.offset());
-        if (instance == null) {
+        Pipeline pipeline = state.require(input.pipeline());
+        Instance found = pipeline.instances.all.get(input.offset());
+        if (found == null) {
             return PipelineStep.refused(Refusal.UNKNOWN_INSTANCE);
         }
+        Instance instance = PackedInstance.readable(found);
+        Order order =
+                input.order() == Order.COMPENSATE && !canCompensate(instance)
+                        ? Order.CANCEL
+                        : input.order();
         OptionalInt stage = OptionalInt.empty();
         if (!input.stage().isEmpty()) {
             int index = instance.graph.spec().stageIndex(input.stage());
@@ -39,13 +49,23 @@ final class Orders {
             }
             stage = OptionalInt.of(index);
         }
-        Refusal refusal = refusal(input.order(), instance, stage);
+        Refusal refusal = refusal(order, instance, stage);
         if (refusal != null) {
             return PipelineStep.refused(refusal);
         }
+        String misfit = misfit(pipeline, order, instance, stage);
+        if (misfit != null) {
+            return PipelineStep.of(new PipelineOutcome.Unfit(misfit));
+        }
+        if (order == Order.COMPENSATE) {
+            if (instance.flow().cancelling) {
+                return PipelineStep.ACCEPTED;
+            }
+            attempts.presumeTaken(instance);
+        }
         record.decide(
                 new Ordered(
-                        input.order(),
+                        order,
                         input.pipeline(),
                         input.offset(),
                         stage,
@@ -59,9 +79,52 @@ final class Orders {
             return Refusal.TRUNCATED;
         }
         return switch (order) {
-            case RETRY -> instance.isParked(stage) ? null : Refusal.NOT_PARKED;
-            case CANCEL -> instance.phase.isEnded() ? Refusal.ENDED : null;
-            case RERUN -> instance.phase.isEnded() ? null : Refusal.OPEN;
+            case RETRY, RETRY_LATEST -> instance.isParked(stage) ? null : Refusal.NOT_PARKED;
+            case CANCEL, COMPENSATE -> instance.phase.isEnded() ? Refusal.ENDED : null;
+            case RERUN, RERUN_LATEST -> instance.phase.isEnded() ? null : Refusal.OPEN;
         };
+    }
+
+    static boolean canCompensate(Instance instance) {
+        return !instance.graph.flow.recovering.isEmpty()
+                && !instance.truncated
+                && !instance.tasks().isEmpty();
+    }
+
+    private static @Nullable String misfit(
+            Pipeline pipeline, Order order, Instance instance, OptionalInt stage) {
+        if (order.isRerun()) {
+            long keyCheck = instance.flow == null ? 0 : instance.flow.keyCheck;
+            if (pipeline.graph().spec().unique()
+                    && pipeline.keys.isOpen(instance.keyHash, keyCheck)) {
+                return "another instance of its key is open";
+            }
+            String broken = stage.isEmpty() ? null : brokenBefore(instance, stage.getAsInt());
+            if (broken != null) {
+                return "the earlier stage " + broken + " is not done; rerun from " + broken;
+            }
+        }
+        return order.isLatest()
+                ? new RevisionChange(instance, instance.graph, pipeline.graph())
+                        .misfit(OrderApplier.anew(instance, order, stage))
+                : null;
+    }
+
+    /** A rerun behind a failed stage would repeat nothing but the compensation. */
+    private static @Nullable String brokenBefore(Instance instance, int stage) {
+        Graph graph = instance.graph;
+        BitSet needed = new BitSet();
+        needed.set(stage);
+        String first = null;
+        for (int each : graph.flow.order.reversed()) {
+            StageRun run = instance.runs[each];
+            if (needed.get(each) && each != stage && run != null && run.state.isBroken()) {
+                first = run.spec().name();
+            }
+            if (needed.get(each) && graph.flow.node(each).named().isEmpty()) {
+                Arrays.stream(graph.predecessors(each)).forEach(needed::set);
+            }
+        }
+        return first;
     }
 }

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name of the pipeline
  * @param ref the stage that has made it
- * @param index position among the stage's outputs; -1 for a dead letter
+ * @param index position among the results of the task; -1 for a dead letter, or if the stage is
+ *     gone
  * @param hops the number of pipelines that it and its ancestors have passed
  * @param letter null for an output
  */
@@ -33,5 +34,12 @@ public record Output(
                 + 64
                 + name.length()
                 + (letter == null ? 0 : 512 + 3 * letter.reason().length());
+    }
+
+    /** Returns the output with another position of its stage; -1 = the stage is gone. */
+    Output at(int stage) {
+        PipelineEntry.Ref moved =
+                new PipelineEntry.Ref(ref.pipeline(), ref.offset(), Math.max(0, stage), ref.item());
+        return new Output(blob, name, moved, run, stage < 0 ? -1 : index, hops, letter);
     }
 }

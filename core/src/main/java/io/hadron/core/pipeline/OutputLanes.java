@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 
 /** The outputs of all pipelines of a partition that are on their way. */
 final class OutputLanes {
@@ -106,10 +107,28 @@ final class OutputLanes {
     /** Tells whether the stage must wait because one of its streams does not take its outputs. */
     boolean holdsBack(StageSpec stage) {
         for (StageSpec.Output output : stage.outputs()) {
-            if (unplaced.getOrDefault(output.stream(), 0L) >= PipelineLimits.UNPLACED_BYTES) {
+            if (output.stream() != null
+                    && unplaced.getOrDefault(output.stream(), 0L)
+                            >= PipelineLimits.UNPLACED_BYTES) {
                 return true;
             }
         }
         return false;
+    }
+
+    /**
+     * Gives the outputs of an instance the positions that their stages have in another revision.
+     */
+    void renumber(ObjectId pipeline, long offset, IntUnaryOperator positions) {
+        for (OutputLane lane : busy.values()) {
+            for (OutputLane.Batch batch : lane.batches) {
+                batch.outputs.replaceAll(output ->
+                        output.index() >= 0
+                                        && output.ref().offset() == offset
+                                        && output.ref().pipeline().equals(pipeline)
+                                ? output.at(positions.applyAsInt(output.ref().stage()))
+                                : output);
+            }
+        }
     }
 }

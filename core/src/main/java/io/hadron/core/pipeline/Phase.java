@@ -12,7 +12,11 @@ public enum Phase {
     RUNNING,
     /** No stage can go on until an operator acts. */
     PARKED,
+    /** No stage has a task or is parked, and one waits for an event or a time. */
+    WAITING,
     DONE,
+    /** A stage was given up, and the stages for its failure are done. */
+    COMPENSATED,
     CANCELLED,
     /** A stage was given up, and the event goes to the dead-letter stream. */
     DEAD_LETTERED;

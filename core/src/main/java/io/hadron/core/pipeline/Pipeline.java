@@ -4,6 +4,7 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
 import java.util.Collections;
 import java.util.NavigableMap;
@@ -23,7 +24,10 @@ final class Pipeline {
         DONE,
         CANCELLED,
         DEAD_LETTERED,
-        LOST
+        LOST,
+        COMPENSATED,
+        DUPLICATES,
+        UNCLAIMED
     }
 
     final ObjectId id;
@@ -44,13 +48,19 @@ final class Pipeline {
     /** See {@link PipelineProgress#keyIds}. Empty unless the pipeline was restored. */
     NavigableMap<Long, Long> keyIds = Collections.emptyNavigableMap();
 
-    private final PayloadTable payloads;
+    final KeyIndex keys = new KeyIndex();
+    final Resting resting = new Resting(instances);
+    final Waits waits;
+    final Setbacks setbacks;
+    final PayloadTable payloads;
 
-    Pipeline(ObjectId id, String name, long head, PayloadTable payloads) {
+    Pipeline(ObjectId id, String name, long head, PayloadTable payloads, OutputLanes outputs) {
         this.id = id;
         this.name = name;
         this.input = new InputPosition(head);
         this.payloads = payloads;
+        this.waits = new Waits(this, payloads);
+        this.setbacks = new Setbacks(this, outputs);
     }
 
     /** Returns the newest revision. */
@@ -59,7 +69,31 @@ final class Pipeline {
     }
 
     StageQueue queue(StageRun run) {
-        return Objects.requireNonNull(stages.get(run.spec().name()));
+        return queue(run.spec());
+    }
+
+    StageQueue queue(StageSpec stage) {
+        return Objects.requireNonNull(stages.get(stage.name()));
+    }
+
+    PipelineEntry.Ref ref(StageRun run) {
+        return new PipelineEntry.Ref(id, run.instance.offset, run.stage, run.item);
+    }
+
+    /** Changes the state of a run that its queue counts. */
+    void change(StageRun run, StageRun.State state) {
+        StageQueue queue = queue(run);
+        queue.remove(run);
+        run.state = state;
+        queue.add(run);
+    }
+
+    /** Notes a failure, and takes the run out of its queue. */
+    void endAttempt(StageRun run, long atMs, long tookMs, String reason) {
+        StageQueue queue = queue(run);
+        queue.remove(run);
+        queue.failed++;
+        instances.note(run.instance, run.ended(Note.Kind.FAILED, atMs, tookMs, reason));
     }
 
     void define(Graph graph) {
@@ -67,6 +101,11 @@ final class Pipeline {
         graph.spec()
                 .stages()
                 .forEach(stage -> stages.computeIfAbsent(stage.name(), _ -> new StageQueue()));
+        indexKeys();
+    }
+
+    private void indexKeys() {
+        keys.keep(graphs.values().stream().anyMatch(graph -> graph.flow.findsByKey), instances);
     }
 
     /** Drops old revisions that no instance has, and the stages that only they had. */
@@ -76,12 +115,19 @@ final class Pipeline {
                     .removeIf(stage ->
                             graphs.values().stream()
                                     .allMatch(graph -> graph.spec().stageIndex(stage) < 0));
+            indexKeys();
         }
     }
 
     /** Returns how many more events may start instances now. */
     int room() {
-        int free = graph().spec().maxParallel() - instances.running - instances.queued.size();
+        // Awaited events and duplicates must not stay behind the limit of running instances.
+        int free =
+                keys.isKept()
+                        ? Integer.MAX_VALUE
+                        : graph().spec().maxParallel()
+                                - instances.running
+                                - instances.queued.size();
         return paused
                 ? 0
                 : Math.max(0, Math.min(free, PipelineLimits.OPEN_INSTANCES - instances.open()));
@@ -96,9 +142,12 @@ final class Pipeline {
                     next.before == null,
                     "instance %d overtakes an instance of its key",
                     next.offset);
+            resting.open(next);
             instances.move(next, Phase.RUNNING);
             advance(next, atMs);
+            resting.close(next);
         }
+        resting.close();
         shortenHistory(spec.history());
     }
 
@@ -116,9 +165,16 @@ final class Pipeline {
         run.state = StageRun.State.PARKED;
         queue(run).add(run);
         instances.parked.add(run.instance);
-        instances.note(
-                run.instance,
-                new Note(atMs, Note.Kind.PARKED, run.stage, run.attempts, 0, "", reason));
+        instances.note(run.instance, run.note(Note.Kind.PARKED, atMs, reason));
+    }
+
+    /** Advances an open instance now if it runs, and else when it has its turn. */
+    void goOn(Instance instance, long atMs) {
+        if (instance.phase == Phase.RUNNING) {
+            advance(instance, atMs);
+        } else if (!instance.phase.isEnded()) {
+            instances.admit(instance);
+        }
     }
 
     /**
@@ -126,6 +182,10 @@ final class Pipeline {
      * instance if no stage is left to run.
      */
     void advance(Instance instance, long atMs) {
+        if (instance.flow != null) {
+            new FlowStep(this, instance, atMs).advance();
+            return;
+        }
         boolean active = false;
         for (int stage = 0; stage < instance.runs.length; stage++) {
             if (instance.canBegin(stage)) {
@@ -146,10 +206,15 @@ final class Pipeline {
     void end(Instance instance, Phase phase, Count count, long atMs) {
         Invariant.check(!instance.phase.isEnded(), "instance %d ends twice", instance.offset);
         for (StageRun run : instance.runs) {
-            if (run != null && run.state != StageRun.State.DONE) {
+            if (run instanceof EachRun) {
+                run.tasks().stream()
+                        .filter(item -> !item.state.isEnded())
+                        .forEach(item -> change(item, StageRun.State.PENDING));
+            } else if (run != null && !run.state.isEnded()) {
                 forget(run);
             }
         }
+        keys.remove(instance);
         instances.parked.remove(instance);
         instances.move(instance, phase);
         instances.leaveLane(instance);
@@ -158,11 +223,13 @@ final class Pipeline {
     }
 
     void forget(StageRun run) {
-        queue(run).remove(run);
         run.instance.runs[run.stage] = null;
-        for (StageRun.Result result : run.results()) {
-            if (result.kept != null) {
-                payloads.release(result.kept);
+        for (StageRun task : run.tasks()) {
+            queue(task).remove(task);
+            for (StageRun.Result result : task.results()) {
+                if (result.kept != null) {
+                    payloads.release(result.kept);
+                }
             }
         }
     }
@@ -173,6 +240,7 @@ final class Pipeline {
                     payloads.release(old);
                     return payloads.hold(payloads.next(old.size()));
                 });
+        resting.close();
     }
 
     /**
@@ -180,8 +248,11 @@ final class Pipeline {
      */
     void placed(Output output, long offset) {
         Instance instance = instances.all.get(output.ref().offset());
-        StageRun run =
-                instance == null || output.index() < 0 ? null : instance.runs[output.ref().stage()];
+        if (instance == null || output.index() < 0) {
+            return;
+        }
+        resting.open(instance);
+        StageRun run = instance.task(output.ref().stage(), output.ref().item());
         if (run != null && run.state == StageRun.State.DONE && run.number == output.run()) {
             run.results()[output.index()].offset = offset;
         }
@@ -195,12 +266,14 @@ final class Pipeline {
         counts[Stored.COUNTS.indexOf(count)] += by;
     }
 
+    /** Returns an instance for a change. */
     Instance instance(long offset) {
         Instance instance = instances.all.get(offset);
         if (instance == null) {
             throw new InvariantViolation(
                     "an entry names the unknown instance " + offset + " of " + name);
         }
+        resting.open(instance);
         return instance;
     }
 }

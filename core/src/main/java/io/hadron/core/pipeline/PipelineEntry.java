@@ -13,8 +13,17 @@ import org.jspecify.annotations.Nullable;
  * progress that follows from them, never changes.
  */
 public sealed interface PipelineEntry {
-    /** A stage of an instance. */
-    record Ref(ObjectId pipeline, long offset, int stage) {}
+    /** A stage of an instance, or one item of a stage with {@code each}. */
+    record Ref(ObjectId pipeline, long offset, int stage, int item) {
+        public static final int NO_ITEM = -1;
+
+        public Ref(ObjectId pipeline, long offset, int stage) {
+            this(pipeline, offset, stage, NO_ITEM);
+        }
+    }
+
+    /** One record of the output at a position. An output without a stream has no target. */
+    record Piece(int output, @Nullable TargetPartition target, int size) {}
 
     /** The stream and partition of an output, and the size of its bytes. */
     record Out(TargetPartition target, int size) {}
@@ -91,7 +100,18 @@ public sealed interface PipelineEntry {
     enum Order {
         RETRY,
         CANCEL,
-        RERUN
+        RERUN,
+        RETRY_LATEST,
+        RERUN_LATEST,
+        COMPENSATE;
+
+        public boolean isRerun() {
+            return this == RERUN || this == RERUN_LATEST;
+        }
+
+        boolean isLatest() {
+            return this == RETRY_LATEST || this == RERUN_LATEST;
+        }
     }
 
     record PauseChanged(ObjectId pipeline, boolean paused) implements PipelineEntry {}
@@ -118,4 +138,31 @@ public sealed interface PipelineEntry {
      */
     record Restored(ObjectId pipeline, PipelineProgress progress, long lost)
             implements PipelineEntry {}
+
+    /** The entries of feature level 12. */
+    sealed interface OfWorkflow extends PipelineEntry {}
+
+    /**
+     * The form of {@link Completed} in a workflow.
+     *
+     * @param absent one bit for each output that is left out
+     */
+    record Produced(Ref ref, long atMs, long tookMs, int absent, List<Piece> pieces)
+            implements OfWorkflow {}
+
+    /** An awaited event goes to the open instances of its key below an offset. */
+    record Received(ObjectId pipeline, long atMs, InputEvent event, String type, long below)
+            implements OfWorkflow {}
+
+    /** No instance took an event of an awaited type. */
+    record Unclaimed(ObjectId pipeline) implements OfWorkflow {}
+
+    /** For the waits of an instance, the wall clock has reached {@code dueMs}. */
+    record TimedOut(ObjectId pipeline, long offset, long dueMs, long atMs) implements OfWorkflow {}
+
+    /** The wall clock is this far ahead of the times in the following entries. */
+    record ClockSet(ObjectId pipeline, long wallAheadMs) implements OfWorkflow {}
+
+    /** The instances that started below the head have received their events up to the head. */
+    record Reread(ObjectId pipeline) implements OfWorkflow {}
 }

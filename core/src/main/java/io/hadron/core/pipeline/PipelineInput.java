@@ -75,8 +75,16 @@ public sealed interface PipelineInput {
      */
     record EndBackOffs(ObjectId pipeline, long untilMs) implements PipelineInput {}
 
-    /** Gives tasks to the workers that have room, about {@code most} at most. */
-    record OfferTasks(int most) implements PipelineInput {}
+    /**
+     * Gives tasks to the workers that have room, about {@code most} at most.
+     *
+     * @param listBytes the heap that each pipeline has left for new lists
+     */
+    record OfferTasks(int most, long listBytes) implements PipelineInput {
+        public OfferTasks(int most) {
+            this(most, Long.MAX_VALUE);
+        }
+    }
 
     /**
      * Adds a worker that holds up to {@code window} tasks. It is refused if the pipeline is
@@ -152,4 +160,37 @@ public sealed interface PipelineInput {
     /** See {@link PipelineEntry.Restored}. The pipeline must not have started an instance. */
     record Restore(ObjectId pipeline, PipelineProgress progress, long lost)
             implements PipelineInput {}
+
+    /**
+     * Completes a stage of a workflow, with one buffer for each piece. See {@link
+     * PipelineEntry.Produced}.
+     */
+    record Produce(
+            Worker worker,
+            long token,
+            long tookMs,
+            int absent,
+            List<PipelineEntry.Piece> pieces,
+            List<ByteBuffer> bytes)
+            implements Report {}
+
+    /** The head has reached an event of an awaited type. A {@link RangeRead} must then pass it. */
+    record EventRead(ObjectId pipeline, InputEvent event, String type, ByteBuffer bytes)
+            implements PipelineInput {}
+
+    /**
+     * An event of an awaited type was found apart from the head, for the instances below an offset.
+     */
+    record EventScouted(EventRead read, long below) implements PipelineInput {}
+
+    /** The awaited events from {@link WaitsView#rereadFrom} up to the head were scouted. */
+    record RereadDone(ObjectId pipeline) implements PipelineInput {}
+
+    /**
+     * Ends the waits that are due at a wall time, in the order of their times.
+     *
+     * @param below the instances below this offset have all events that the input had at that time
+     * @param most the limit of instances for this step
+     */
+    record EndWaits(ObjectId pipeline, long dueMs, long below, int most) implements PipelineInput {}
 }

@@ -21,6 +21,7 @@ final class PipelineLeader {
     private final TaskOffers offers;
     private final Attempts attempts;
     private final Orders orders;
+    private final WaitIntake waits;
 
     PipelineLeader(
             PipelineState state,
@@ -38,13 +39,16 @@ final class PipelineLeader {
         this.intake = new Intake(state, record, clock);
         this.offers = new TaskOffers(state, crews, clock);
         this.attempts = new Attempts(crews, record, clock);
-        this.orders = new Orders(state, record, clock);
+        this.orders = new Orders(state, record, clock, attempts);
+        this.waits = new WaitIntake(state, record, clock);
     }
 
     /** Logs the term, unless the partition has never had a pipeline. */
-    void takeOver() {
+    void takeOver(long wallAheadMs) {
+        clock.wallAhead(wallAheadMs);
         if (state.isUsed()) {
             begin();
+            waits.followClock();
             state.pipelines.values().forEach(attempts::failInherited);
         }
     }
@@ -59,11 +63,12 @@ final class PipelineLeader {
         switch (input) {
             case PipelineInput.Report in -> step = attempts.report(in);
             case PipelineInput.GiveBack in -> attempts.giveBack(in.worker(), in.token());
-            case PipelineInput.OfferTasks in -> step = offers.offer(in.most());
+            case PipelineInput.OfferTasks in -> step = offers.offer(in.most(), in.listBytes());
             case PipelineInput.EndBackOffs in -> offers.endBackOffs(in.pipeline(), in.untilMs());
             case PipelineInput.TimePassed in -> {
-                attempts.expire();
                 clock.wallAhead(in.wallAheadMs());
+                waits.followClock();
+                attempts.expire();
                 intake.wake(clock.driverToWall(driverMs));
             }
             case PipelineInput.RangeRead in -> intake.read(in, driverMs);
@@ -71,6 +76,11 @@ final class PipelineLeader {
                     intake.pass(in.pipeline(), in.from(), in.to(), Reading.UNDECIDED);
             case PipelineInput.RangeLost in ->
                     intake.pass(in.pipeline(), in.from(), in.to(), Reading.LOST);
+            case PipelineInput.EventRead in -> waits.read(in);
+            case PipelineInput.EventScouted in -> waits.scouted(in);
+            case PipelineInput.EndWaits in -> waits.end(in);
+            case PipelineInput.RereadDone in ->
+                    record.decideLazily(new PipelineEntry.Reread(in.pipeline()));
             case PipelineInput.Upgrade _ -> intake.upgrade(driverMs);
             case PipelineInput.BatchPlaced in ->
                     record.decideLazily(new PipelineEntry.Placed(in.target(), in.baseOffset()));
@@ -83,7 +93,7 @@ final class PipelineLeader {
             }
             case PipelineInput.OrderGiven in -> step = orders.order(in);
             case PipelineInput.SetPaused in -> orders.pause(in);
-            case PipelineInput.Define in -> define(in);
+            case PipelineInput.Define in -> define(in, driverMs);
             case PipelineInput.Restore in -> {
                 intake.upgrade(driverMs);
                 record.decide(new PipelineEntry.Restored(in.pipeline(), in.progress(), in.lost()));
@@ -95,13 +105,16 @@ final class PipelineLeader {
         return step;
     }
 
-    private void define(PipelineInput.Define input) {
+    private void define(PipelineInput.Define input, long driverMs) {
         PipelineInfo info = input.info();
         if (!state.isNewer(info.id(), info.meta().revision())) {
             return;
         }
         if (!state.isUsed()) {
             begin();
+        }
+        if (info.spec().isWorkflow()) {
+            intake.upgrade(driverMs);
         }
         record.decide(
                 new PipelineEntry.Defined(
@@ -112,6 +125,7 @@ final class PipelineLeader {
                         input.deadLetter(),
                         input.start(),
                         clock.nowMs()));
+        waits.followClock();
     }
 
     private PipelineStep remove(ObjectId id) {

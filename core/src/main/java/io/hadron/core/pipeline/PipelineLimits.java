@@ -26,6 +26,12 @@ public final class PipelineLimits {
     /** The inputs of the tasks that answer one demand of a worker. One task may exceed it. */
     public static final long DEMAND_BYTES = 1 << 20;
 
+    /** The records of one output of a stage, over all its items. */
+    public static final int LIST_RECORDS = 1_000;
+
+    /** The outputs that one instance of a workflow keeps for later stages. */
+    public static final long KEPT_BYTES = 16L << 20;
+
     /** The length at which the reason of a failure is cut. */
     public static final int REASON_LENGTH = 200;
 

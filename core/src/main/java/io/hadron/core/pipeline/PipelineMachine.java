@@ -79,10 +79,15 @@ public final class PipelineMachine {
      * @return the record that collects the entries of this term
      */
     public OpenRecord lead(long term, int batchBytes, long driverMs) {
+        return lead(term, batchBytes, driverMs, 0);
+    }
+
+    /** Starts to lead with a wall clock that differs. See {@link PipelineInput.TimePassed}. */
+    public OpenRecord lead(long term, int batchBytes, long driverMs, long wallAheadMs) {
         Invariant.check(leader == null, "lead() called twice");
         OpenRecord record = new OpenRecord(state);
         leader = new PipelineLeader(state, crews, record, term, batchBytes, driverMs);
-        leader.takeOver();
+        leader.takeOver(wallAheadMs);
         return record;
     }
 

@@ -17,6 +17,9 @@ public sealed interface PipelineOutcome {
     /** An order or a worker was refused. Nothing has changed. */
     record Refused(Refusal reason) implements PipelineOutcome {}
 
+    /** An order does not fit the progress of its instance. Nothing has changed. */
+    record Unfit(String reason) implements PipelineOutcome {}
+
     enum Refusal {
         UNKNOWN_INSTANCE,
         UNKNOWN_STAGE,

@@ -96,28 +96,18 @@ public final class PipelineRecords {
             }
             case Removed e -> numbers(out, 3, e.pipeline().value());
             case Started e -> {
+                boolean checks = e.events().stream().anyMatch(event -> event.keyCheck() != 0);
                 numbers(
                         out,
-                        4,
+                        checks ? FlowRecords.STARTED : 4,
                         e.pipeline().value(),
                         e.atMs(),
                         e.from(),
                         e.to(),
                         Stored.READINGS.indexOf(e.reading()));
-                Lists.write(
-                        out,
-                        e.events(),
-                        event -> {
-                            out.writeNumber(event.offset() - e.from());
-                            out.writeSigned(event.keyHash());
-                            numbers(
-                                    out,
-                                    event.hops(),
-                                    event.dueMs(),
-                                    event.truncated() ? 1 : 0,
-                                    event.size());
-                        });
+                Lists.write(out, e.events(), event -> writeEvent(out, event, e.from(), checks));
             }
+            case PipelineEntry.OfWorkflow e -> FlowRecords.write(out, e);
             case Woken e -> numbers(out, 5, e.pipeline().value(), e.dueMs(), e.atMs());
             case Taken e -> {
                 write(out, 6, e.ref(), e.atMs());
@@ -170,7 +160,10 @@ public final class PipelineRecords {
         out.writeSigned(dueMs);
     }
 
-    private static void write(ByteWriter out, int type, Ref ref, long atMs) {
+    static void write(ByteWriter out, int type, Ref ref, long atMs) {
+        if (ref.item() != Ref.NO_ITEM) {
+            numbers(out, FlowRecords.ITEM, ref.item());
+        }
         numbers(out, type, ref.pipeline().value(), ref.offset(), ref.stage() + 1L, atMs);
     }
 
@@ -182,6 +175,11 @@ public final class PipelineRecords {
 
     private static PipelineEntry read(ByteReader in) {
         int type = in.readInt();
+        int item = Ref.NO_ITEM;
+        if (type == FlowRecords.ITEM) {
+            item = in.readInt();
+            type = in.readInt();
+        }
         return switch (type) {
             case 1 -> new Begun(in.readNumber(), in.readNumber(), in.readInt());
             case 2 ->
@@ -194,16 +192,16 @@ public final class PipelineRecords {
                             in.readNumber(),
                             in.readNumber());
             case 3 -> new Removed(in.readObject());
-            case 4 -> readStarted(in);
+            case 4, FlowRecords.STARTED -> readStarted(in, type == FlowRecords.STARTED);
             case 5 -> new Woken(in.readObject(), in.readNumber(), in.readNumber());
-            case 6 -> new Taken(ref(in), in.readNumber(), in.readText());
+            case 6 -> new Taken(ref(in, item), in.readNumber(), in.readText());
             case 7 ->
                     new Completed(
-                            ref(in),
+                            ref(in, item),
                             in.readNumber(),
                             in.readNumber(),
                             Lists.read(in, () -> new Out(target(in), in.readInt())));
-            case 8 -> readFailure(in);
+            case 8 -> readFailure(in, item);
             case 9 -> readPlaced(in);
             case 10 -> readOrdered(in);
             case 11 -> new PauseChanged(in.readObject(), in.readFlag());
@@ -217,12 +215,11 @@ public final class PipelineRecords {
                             new PipelineProgress(
                                     in.readNumber(), Lists.readPairs(in), Lists.readPairs(in)),
                             in.readNumber());
-            default ->
-                    throw new MalformedConsumerDataException("unknown entry of pipelines: " + type);
+            default -> FlowRecords.read(in, type, item);
         };
     }
 
-    private static Started readStarted(ByteReader in) {
+    private static Started readStarted(ByteReader in, boolean checks) {
         ObjectId pipeline = in.readObject();
         long atMs = in.readNumber();
         long from = in.readNumber();
@@ -232,20 +229,31 @@ public final class PipelineRecords {
                 from,
                 in.readNumber(),
                 Stored.read(in, Stored.READINGS),
-                Lists.read(
-                        in,
-                        () ->
-                                new InputEvent(
-                                        from + in.readNumber(),
-                                        in.readSigned(),
-                                        in.readInt(),
-                                        in.readNumber(),
-                                        in.readFlag(),
-                                        in.readInt())));
+                Lists.read(in, () -> readEvent(in, from, checks)));
     }
 
-    private static PipelineEntry readFailure(ByteReader in) {
-        Ref ref = ref(in);
+    static void writeEvent(ByteWriter out, InputEvent event, long from, boolean check) {
+        out.writeNumber(event.offset() - from);
+        out.writeSigned(event.keyHash());
+        numbers(out, event.hops(), event.dueMs(), event.truncated() ? 1 : 0, event.size());
+        if (check) {
+            out.writeSigned(event.keyCheck());
+        }
+    }
+
+    static InputEvent readEvent(ByteReader in, long from, boolean check) {
+        return new InputEvent(
+                from + in.readNumber(),
+                in.readSigned(),
+                in.readInt(),
+                in.readNumber(),
+                in.readFlag(),
+                in.readInt(),
+                check ? in.readSigned() : 0);
+    }
+
+    private static PipelineEntry readFailure(ByteReader in, int item) {
+        Ref ref = ref(in, item);
         long atMs = in.readNumber();
         long tookMs = in.readNumber();
         String reason = in.readText();
@@ -263,15 +271,15 @@ public final class PipelineRecords {
 
     private static Ordered readOrdered(ByteReader in) {
         PipelineEntry.Order order = Stored.read(in, Stored.ORDERS);
-        Ref ref = ref(in);
+        Ref ref = ref(in, Ref.NO_ITEM);
         OptionalInt stage =
                 ref.stage() == ABSENT ? OptionalInt.empty() : OptionalInt.of(ref.stage());
         return new Ordered(
                 order, ref.pipeline(), ref.offset(), stage, in.readNumber(), in.readText());
     }
 
-    private static Ref ref(ByteReader in) {
-        return new Ref(in.readObject(), in.readNumber(), in.readInt() - 1);
+    static Ref ref(ByteReader in, int item) {
+        return new Ref(in.readObject(), in.readNumber(), in.readInt() - 1, item);
     }
 
     static TargetPartition target(ByteReader in) {

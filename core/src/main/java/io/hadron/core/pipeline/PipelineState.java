@@ -51,6 +51,9 @@ final class PipelineState {
     /** See {@link PipelineEntry.Upgraded}. */
     boolean upgraded;
 
+    /** The partition has had a workflow. */
+    boolean workflows;
+
     /** See {@link PipelineMachine#weightSinceSnapshot}. It is not stored. */
     long weightSinceSnapshot;
 
@@ -76,6 +79,17 @@ final class PipelineState {
             case Failed e -> change(e.ref().pipeline(), e.atMs(), p -> attempts.failed(p, e));
             case GivenUp e -> change(e.ref().pipeline(), e.atMs(), p -> attempts.givenUp(p, e));
             case Ordered e -> change(e.pipeline(), e.atMs(), p -> new OrderApplier(p, e).apply());
+            case PipelineEntry.Produced e ->
+                    change(e.ref().pipeline(), e.atMs(), p -> attempts.produced(p, e));
+            case PipelineEntry.Received e ->
+                    change(e.pipeline(), e.atMs(), p -> p.waits.received(e));
+            case PipelineEntry.TimedOut e ->
+                    change(e.pipeline(), e.atMs(), p -> p.waits.timedOut(e));
+            case PipelineEntry.Unclaimed e ->
+                    require(e.pipeline()).count(Pipeline.Count.UNCLAIMED, 1);
+            case PipelineEntry.ClockSet e ->
+                    require(e.pipeline()).waits.wallAheadMs = e.wallAheadMs();
+            case PipelineEntry.Reread e -> require(e.pipeline()).input.rereadFrom = -1;
             case Placed e -> placed(e);
             case Moved e -> require(e.pipeline()).moved(e.offset());
             case Forgotten e -> forgotten(e);
@@ -120,8 +134,11 @@ final class PipelineState {
                 isNewer(entry.pipeline(), entry.revision()),
                 "revision %d is not newer than the last one",
                 entry.revision());
+        workflows |= entry.spec().isWorkflow();
+        Invariant.check(upgraded || !workflows, "a workflow before the upgrade");
         pipelines.computeIfAbsent(
-                entry.pipeline(), id -> new Pipeline(id, entry.name(), entry.start(), payloads));
+                entry.pipeline(),
+                id -> new Pipeline(id, entry.name(), entry.start(), payloads, outputs));
         change(
                 entry.pipeline(),
                 entry.atMs(),
@@ -189,6 +206,9 @@ final class PipelineState {
                         batch.get(i),
                         base.isPresent() ? base.getAsLong() + i : StageRun.Result.UNKNOWN);
             }
+        }
+        if (workflows) {
+            pipelines.values().forEach(pipeline -> pipeline.resting.close());
         }
     }
 

@@ -29,6 +29,8 @@ public final class PipelineView {
      *
      * @param waiting runs that are ready, including those in back-off
      * @param oldestMs when the oldest unfinished run became ready; 0 = there is none
+     * @param isWait the stage takes no worker
+     * @param awaiting waits that have begun
      */
     public record Stage(
             String name,
@@ -39,7 +41,18 @@ public final class PipelineView {
             long done,
             long failed,
             long oldestMs,
-            List<String> workers) {}
+            List<String> workers,
+            boolean isWait,
+            int awaiting,
+            long skipped) {}
+
+    /**
+     * The numbers that only workflows have.
+     *
+     * @param duplicates events that started no instance, because their key had an open one
+     * @param unclaimed events of an awaited type that no instance took
+     */
+    public record FlowCounts(int waiting, long compensated, long duplicates, long unclaimed) {}
 
     /**
      * Numbers of instances. {@code lost} counts offsets that retention deleted before the pipeline
@@ -120,6 +133,10 @@ public final class PipelineView {
 
     /** Returns {@link #heldBytes}, with room for the stages that have not run yet. */
     public long openBytes() {
+        if (graph().flow.isWorkflow) {
+            // Only running instances are unpacked, and their estimate includes all stages.
+            return heldBytes() / 8 * 9;
+        }
         return Math.max(
                 heldBytes() / 4 * 5,
                 instanceBytes() * pipeline.instances.open() + outputs.heapBytes(pipeline.id));
@@ -129,7 +146,7 @@ public final class PipelineView {
     public long heldBytes() {
         long runs = 0;
         for (StageQueue queue : pipeline.stages.values()) {
-            runs += queue.active + queue.parked;
+            runs += queue.active + (graph().flow.isWorkflow ? 0 : queue.parked);
         }
         return pipeline.instances.heapBytes
                 - historyBytes()
@@ -166,6 +183,31 @@ public final class PipelineView {
                 count(Pipeline.Count.LOST));
     }
 
+    public FlowCounts flowCounts() {
+        return new FlowCounts(
+                pipeline.instances.waiting,
+                count(Pipeline.Count.COMPENSATED),
+                count(Pipeline.Count.DUPLICATES),
+                count(Pipeline.Count.UNCLAIMED));
+    }
+
+    /** Tells whether a revision that is in use finds instances by key. */
+    public boolean findsByKey() {
+        return pipeline.keys.isKept();
+    }
+
+    public WaitsView waits() {
+        return new WaitsView(pipeline);
+    }
+
+    /** Tells whether a task that returns a list waits for a worker. */
+    public boolean hasListsDue() {
+        return pipeline.stages.values().stream()
+                .filter(queue -> !queue.due.isEmpty())
+                .map(queue -> queue.due.first())
+                .anyMatch(run -> run.instance.graph.flow.node(run.stage).makesList());
+    }
+
     private long count(Pipeline.Count count) {
         return pipeline.counts[Stored.COUNTS.indexOf(count)];
     }
@@ -190,7 +232,7 @@ public final class PipelineView {
         SequencedSet<String> names = new LinkedHashSet<>();
         graph().spec().stages().forEach(stage -> names.add(stage.name()));
         pipeline.stages.forEach((name, queue) -> {
-            if (queue.active + queue.parked > 0) {
+            if (queue.active + queue.parked + queue.awaiting > 0) {
                 names.add(name);
             }
         });
@@ -217,12 +259,25 @@ public final class PipelineView {
                 name,
                 waiting,
                 queue.later.size(),
-                queue.active - waiting,
+                queue.inFlight(),
                 queue.parked,
                 queue.done,
                 queue.failed,
                 oldestMs,
-                workers.stream().map(worker -> worker.name).sorted().toList());
+                workers.stream().map(worker -> worker.name).sorted().toList(),
+                queue.active == 0 && isWait(name),
+                queue.awaiting,
+                queue.skipped);
+    }
+
+    private boolean isWait(String name) {
+        for (Graph graph : pipeline.graphs.reversed().values()) {
+            int index = graph.spec().stageIndex(name);
+            if (index >= 0) {
+                return graph.stage(index).await() != null;
+            }
+        }
+        return false;
     }
 
     public @Nullable InstanceView instance(long offset) {

@@ -7,6 +7,7 @@ import io.hadron.core.pipeline.PipelineEntry.Ref;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public final class PipelinesView {
     private final Crews crews;
 
     /** A task that is live, with its stage as its revision declares it. */
-    public record Held(Ref ref, StageSpec spec, long keyHash) {}
+    public record Held(Ref ref, StageSpec spec, long keyHash, boolean workflow) {}
 
     PipelinesView(PipelineState state, Crews crews) {
         this.state = state;
@@ -50,7 +51,16 @@ public final class PipelinesView {
         Offer offer = crews.live(worker, token);
         return offer == null
                 ? null
-                : new Held(offer.ref(), offer.run.spec(), offer.run.instance.keyHash);
+                : new Held(
+                        offer.ref(),
+                        offer.run.spec(),
+                        offer.run.instance.keyHash,
+                        offer.run.instance.flow != null);
+    }
+
+    /** Returns the limit that the outputs of a live task of a workflow would exceed, or null. */
+    public @Nullable String excess(Worker worker, long token, List<PipelineEntry.Piece> pieces) {
+        return FlowInputs.excess(Objects.requireNonNull(crews.live(worker, token)).run, pieces);
     }
 
     /** Returns the number of tasks whose end the workers have not reported. */

@@ -43,7 +43,8 @@ final class SnapshotReader {
 
     private PipelineState read() {
         int version = in.readInt();
-        state.upgraded = version == SnapshotWriter.UPGRADED || version == SnapshotWriter.RESTORED;
+        state.upgraded = version >= SnapshotWriter.UPGRADED && version <= SnapshotWriter.WORKFLOWS;
+        state.workflows = version == SnapshotWriter.WORKFLOWS;
         if (version != SnapshotWriter.VERSION && !state.upgraded) {
             throw new MalformedConsumerDataException("a snapshot of pipelines of a newer version");
         }
@@ -64,7 +65,7 @@ final class SnapshotReader {
         if (state.upgraded) {
             state.pipelines.values().forEach(pipeline -> pipeline.unmatched = in.readNumber());
         }
-        if (version == SnapshotWriter.RESTORED) {
+        if (version >= SnapshotWriter.RESTORED) {
             state.pipelines.values().forEach(pipeline -> pipeline.keyIds = Lists.readPairs(in));
         }
         if (!in.atEnd()) {
@@ -91,7 +92,11 @@ final class SnapshotReader {
         return new Output(
                 blob(),
                 text(),
-                new PipelineEntry.Ref(in.readObject(), in.readNumber(), in.readInt()),
+                new PipelineEntry.Ref(
+                        in.readObject(),
+                        in.readNumber(),
+                        in.readInt(),
+                        state.workflows ? in.readInt() - 1 : PipelineEntry.Ref.NO_ITEM),
                 in.readInt(),
                 in.readInt() - 1,
                 in.readInt(),
@@ -99,17 +104,27 @@ final class SnapshotReader {
     }
 
     private void pipeline() {
-        Pipeline pipeline = new Pipeline(in.readObject(), text(), in.readNumber(), state.payloads);
+        Pipeline pipeline =
+                new Pipeline(
+                        in.readObject(), text(), in.readNumber(), state.payloads, state.outputs);
         state.pipelines.put(pipeline.id, pipeline);
         pipeline.paused = in.readFlag();
         pipeline.deadLetter = in.readTarget();
-        Arrays.setAll(pipeline.counts, _ -> in.readNumber());
+        Arrays.setAll(
+                pipeline.counts,
+                i -> state.workflows || i < Stored.PLAIN_COUNTS ? in.readNumber() : 0);
         Lists.each(in, () -> pipeline.input.undecided.put(in.readNumber(), in.readNumber()));
         Lists.each(
                 in, () -> pipeline.define(new Graph(in.readNumber(), PipelineSpecCodec.read(in))));
         for (StageQueue queue : pipeline.stages.values()) {
             queue.done = in.readNumber();
             queue.failed = in.readNumber();
+        }
+        if (state.workflows) {
+            pipeline.stages.values().forEach(queue -> queue.skipped = in.readNumber());
+            pipeline.waits.wallAheadMs = in.readSigned();
+            pipeline.input.rereadFrom = in.readNumber() - 1;
+            pipeline.input.receivedTo = in.readNumber();
         }
         Lists.each(in, () -> instance(pipeline)); // the history
         Lists.each(in, () -> instance(pipeline));
@@ -132,13 +147,36 @@ final class SnapshotReader {
         instance.graph.users++;
         instance.phase = Stored.read(in, Stored.PHASES);
         instance.run = in.readInt();
-        instance.hops = in.readInt();
+        instance.hops = (short) in.readInt();
         instance.startedMs = in.readNumber();
         instance.timeMs = in.readNumber();
         instance.truncated = in.readFlag();
         if (in.readFlag()) {
             links.add(new Link(instance, in.readSigned(), in.readFlag()));
         }
+        if (state.workflows && in.readFlag()) {
+            FlowCodec.Reader reader =
+                    new FlowCodec.Reader(in, this::text, () -> state.payloads.hold(blob()));
+            instance.flow = reader.flow();
+            reader.progress(instance);
+            instance.tasks().forEach(task -> pipeline.queue(task).add(task));
+        } else {
+            progress(pipeline, instance);
+        }
+        pipeline.instances.restore(instance);
+        pipeline.keys.add(instance);
+        pipeline.resting.open(instance);
+        pipeline.resting.close();
+        if (pipeline.instances.all.size() % INSTANCES_PER_REPORT == 0) {
+            onGrowth.accept(
+                    state.pipelines.values().stream()
+                            .map(each -> new PipelineView(each, state.outputs, noWorkers))
+                            .mapToLong(view -> view.heldBytes() + view.historyBytes())
+                            .sum());
+        }
+    }
+
+    private void progress(Pipeline pipeline, Instance instance) {
         for (int stage = 0; stage < instance.runs.length; stage++) {
             if (in.readFlag()) {
                 StageRun run = run(instance, stage);
@@ -159,15 +197,8 @@ final class SnapshotReader {
                                     in.readInt(),
                                     in.readNumber(),
                                     text(),
-                                    text()));
-        }
-        pipeline.instances.restore(instance);
-        if (pipeline.instances.all.size() % INSTANCES_PER_REPORT == 0) {
-            onGrowth.accept(
-                    state.pipelines.values().stream()
-                            .map(each -> new PipelineView(each, state.outputs, noWorkers))
-                            .mapToLong(view -> view.heldBytes() + view.historyBytes())
-                            .sum());
+                                    text(),
+                                    PipelineEntry.Ref.NO_ITEM));
         }
     }
 
@@ -182,6 +213,7 @@ final class SnapshotReader {
             StageRun.Result[] results = new StageRun.Result[run.spec().outputs().size()];
             for (int i = 0; i < results.length; i++) {
                 results[i] = new StageRun.Result();
+                results[i].output = i;
                 results[i].partition = in.readInt();
                 results[i].offset = in.readSigned();
                 results[i].kept =

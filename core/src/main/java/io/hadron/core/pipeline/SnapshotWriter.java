@@ -4,6 +4,7 @@ import static io.hadron.core.pipeline.PipelineRecords.numbers;
 
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,17 +22,25 @@ final class SnapshotWriter {
     /** The version with a restored pipeline, and so with the ids of idempotency keys. */
     static final int RESTORED = 3;
 
+    /** The version of a partition that has had a workflow. It includes all earlier parts. */
+    static final int WORKFLOWS = 4;
+
     /** A text is written once and then named by its number. This many texts are remembered. */
     static final int TEXTS = 10_000;
 
     private final ByteWriter out = new ByteWriter();
     private final Map<String, Integer> texts = new TreeMap<>();
 
-    private SnapshotWriter() {}
+    private final FlowCodec.Writer flows = new FlowCodec.Writer(out, this::text, this::write);
+    private final boolean workflows;
+
+    private SnapshotWriter(boolean workflows) {
+        this.workflows = workflows;
+    }
 
     static List<byte[]> encode(PipelineState state) {
         Invariant.check(state.payloads.openBytes() == 0, "a snapshot within a record");
-        SnapshotWriter writer = new SnapshotWriter();
+        SnapshotWriter writer = new SnapshotWriter(state.workflows);
         writer.write(state);
         return writer.out.toChunks();
     }
@@ -41,7 +50,7 @@ final class SnapshotWriter {
                 state.pipelines.values().stream().anyMatch(pipeline -> !pipeline.keyIds.isEmpty());
         numbers(
                 out,
-                restored ? RESTORED : state.upgraded ? UPGRADED : VERSION,
+                workflows ? WORKFLOWS : restored ? RESTORED : state.upgraded ? UPGRADED : VERSION,
                 state.term,
                 state.lastMs,
                 state.payloads.position(),
@@ -54,7 +63,7 @@ final class SnapshotWriter {
         if (state.upgraded) {
             state.pipelines.values().forEach(pipeline -> out.writeNumber(pipeline.unmatched));
         }
-        if (restored) {
+        if (restored || workflows) {
             state.pipelines.values().forEach(pipeline -> Lists.writePairs(out, pipeline.keyIds));
         }
     }
@@ -75,14 +84,11 @@ final class SnapshotWriter {
     private void write(Output output) {
         write(output.blob());
         text(output.name());
-        numbers(
-                out,
-                output.ref().pipeline().value(),
-                output.ref().offset(),
-                output.ref().stage(),
-                output.run(),
-                output.index() + 1L,
-                output.hops());
+        numbers(out, output.ref().pipeline().value(), output.ref().offset(), output.ref().stage());
+        if (workflows) {
+            out.writeNumber(output.ref().item() + 1L);
+        }
+        numbers(out, output.run(), output.index() + 1L, output.hops());
         Output.Letter letter = output.letter();
         out.writeFlag(letter != null);
         if (letter != null) {
@@ -98,7 +104,9 @@ final class SnapshotWriter {
         out.writeNumber(pipeline.input.head);
         out.writeFlag(pipeline.paused);
         out.writeTarget(pipeline.deadLetter);
-        numbers(out, pipeline.counts);
+        numbers(
+                out,
+                workflows ? pipeline.counts : Arrays.copyOf(pipeline.counts, Stored.PLAIN_COUNTS));
         Lists.writePairs(out, pipeline.input.undecided);
         Lists.write(
                 out,
@@ -108,6 +116,11 @@ final class SnapshotWriter {
                     PipelineSpecCodec.write(out, graph.spec());
                 });
         pipeline.stages.values().forEach(queue -> numbers(out, queue.done, queue.failed));
+        if (workflows) {
+            pipeline.stages.values().forEach(queue -> out.writeNumber(queue.skipped));
+            out.writeSigned(pipeline.waits.wallAheadMs);
+            numbers(out, pipeline.input.rereadFrom + 1, pipeline.input.receivedTo);
+        }
         Lists.write(out, pipeline.instances.history, this::write);
         out.writeNumber(pipeline.instances.open());
         for (Instance instance : pipeline.instances.all.values()) {
@@ -134,6 +147,18 @@ final class SnapshotWriter {
             out.writeSigned(instance.before == null ? -1 : instance.before.offset);
             out.writeFlag(instance.behind == null);
         }
+        if (workflows) {
+            out.writeFlag(instance.flow != null);
+        }
+        if (instance.flow != null) {
+            flows.flow(instance.flow);
+            flows.progress(PackedInstance.readable(instance));
+        } else {
+            writeProgress(instance);
+        }
+    }
+
+    private void writeProgress(Instance instance) {
         for (StageRun run : instance.runs) {
             out.writeFlag(run != null);
             if (run != null) {

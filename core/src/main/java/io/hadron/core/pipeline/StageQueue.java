@@ -8,12 +8,11 @@ import java.util.TreeSet;
  * attempts and retries, oldest event first.
  */
 final class StageQueue {
-    final TreeSet<StageRun> due =
-            new TreeSet<>(Comparator.comparingLong(run -> run.instance.offset));
+    final TreeSet<StageRun> due = new TreeSet<>(StageQueue::byEvent);
     final TreeSet<StageRun> later =
             new TreeSet<>(
                     Comparator.<StageRun>comparingLong(run -> run.dueMs)
-                            .thenComparingLong(run -> run.instance.offset));
+                            .thenComparing(StageQueue::byEvent));
 
     /** Runs that are ready or taken. */
     int active;
@@ -21,6 +20,18 @@ final class StageQueue {
     int parked;
     long done;
     long failed;
+    int awaiting;
+    long skipped;
+
+    private static int byEvent(StageRun a, StageRun b) {
+        int order = Long.compare(a.instance.offset, b.instance.offset);
+        return order != 0 ? order : a.item - b.item;
+    }
+
+    /** Returns the number of runs that workers hold. */
+    int inFlight() {
+        return active - due.size() - later.size();
+    }
 
     /** Counts a run, and queues it if it is ready. */
     void add(StageRun run) {
@@ -28,6 +39,7 @@ final class StageQueue {
             queue(run);
         }
         active += run.isActive() ? 1 : 0;
+        awaiting += run.state == StageRun.State.WAITING ? 1 : 0;
         parked += run.state == StageRun.State.PARKED ? 1 : 0;
     }
 
@@ -42,6 +54,7 @@ final class StageQueue {
         }
         run.offer = null;
         active -= run.isActive() ? 1 : 0;
+        awaiting -= run.state == StageRun.State.WAITING ? 1 : 0;
         parked -= run.state == StageRun.State.PARKED ? 1 : 0;
     }
 

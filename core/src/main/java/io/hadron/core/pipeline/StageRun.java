@@ -1,19 +1,45 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.model.StageSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A stage of an instance, from the moment when it is ready. */
-final class StageRun {
+/** A stage of an instance, or one of its items, from the moment when it is ready. */
+sealed class StageRun permits EachRun {
     enum State {
         READY,
         TAKEN,
         PARKED,
-        DONE
+        DONE,
+        /** An item that begins when its instance runs. */
+        PENDING,
+        WAITING,
+        /** Given up, and left to the stages with {@code onFailure}. */
+        FAILED,
+        STOPPED,
+        /** Only derived, by {@link Outlook}. */
+        SKIPPED;
+
+        boolean isEnded() {
+            return this == DONE || this == SKIPPED || isBroken();
+        }
+
+        boolean isBroken() {
+            return this == FAILED || this == STOPPED;
+        }
     }
 
+    private static final Result[] NO_RESULTS = {};
+
     final Instance instance;
-    final int stage;
+    int stage;
+    short item = PipelineEntry.Ref.NO_ITEM;
+
+    /** One bit for each output that was left out. */
+    char absent;
+
     State state = State.READY;
     int attempts;
 
@@ -23,7 +49,10 @@ final class StageRun {
     /** When the stage became ready. */
     long sinceMs;
 
-    /** The earliest time of the next attempt; while an attempt is taken, its start. */
+    /**
+     * The earliest time of the next attempt; while an attempt is taken, its start. For a wait, the
+     * wall time of its limit, or 0.
+     */
     long dueMs;
 
     /** The worker of the last attempt. */
@@ -37,7 +66,9 @@ final class StageRun {
 
     boolean offeredBefore;
 
-    /** One output: its place in the stream, and its bytes if a later stage needs them. */
+    /**
+     * One record of an output: its place in the stream, and its bytes if a later stage needs them.
+     */
     static final class Result {
         /** The offset of an output that is not in its stream yet. */
         static final long ON_ITS_WAY = -1;
@@ -47,6 +78,7 @@ final class StageRun {
          */
         static final long UNKNOWN = -2;
 
+        int output;
         int partition;
         long offset = ON_ITS_WAY;
         @Nullable Blob kept;
@@ -64,7 +96,7 @@ final class StageRun {
     }
 
     boolean hasAttemptsLeft() {
-        return attempts < spec().maxAttempts();
+        return attempts < spec().maxAttempts() && !instance.cancels(stage);
     }
 
     boolean isActive() {
@@ -72,6 +104,51 @@ final class StageRun {
     }
 
     Result[] results() {
-        return results == null ? new Result[0] : results;
+        return results == null ? NO_RESULTS : results;
+    }
+
+    /** Returns the runs that the stage's queue counts: this one, or its items. */
+    List<StageRun> tasks() {
+        return List.of(this);
+    }
+
+    /** Tells whether one of the {@link #tasks} has a state. */
+    boolean has(State wanted) {
+        return state == wanted;
+    }
+
+    /** Tells whether later stages get the output. A list may be present and empty. */
+    boolean gives(int output) {
+        return state == State.DONE && (absent & (1 << output)) == 0;
+    }
+
+    /** Returns the records of an output, in the order of the items. */
+    List<Result> records(int output) {
+        List<Result> records = new ArrayList<>();
+        for (StageRun task : tasks()) {
+            for (Result result : task.results()) {
+                if (result.output == output) {
+                    records.add(result);
+                }
+            }
+        }
+        return records;
+    }
+
+    /** Returns the line for the end of the attempt. */
+    Note ended(Note.Kind kind, long atMs, long tookMs, String text) {
+        return new Note(atMs, kind, stage, attempts, tookMs, worker, text, item);
+    }
+
+    Note note(Note.Kind kind, long atMs, String text) {
+        return new Note(atMs, kind, stage, attempts, 0, "", text, item);
+    }
+
+    void replaceBlobs(UnaryOperator<Blob> replacement) {
+        for (Result result : results()) {
+            if (result.kept != null) {
+                result.kept = replacement.apply(result.kept);
+            }
+        }
     }
 }

@@ -21,10 +21,25 @@ final class StartApplier {
                 entry.reading() == Reading.READ || entry.events().isEmpty(),
                 "events at offset %d, which was not read",
                 entry.from());
+        boolean belowHead = entry.from() < pipeline.input.head;
+        if (belowHead && entry.reading() == Reading.READ && pipeline.waits.listens()) {
+            long known = pipeline.input.rereadFrom;
+            pipeline.input.rereadFrom = known < 0 ? entry.from() : Math.min(known, entry.from());
+        }
         pipeline.input.pass(entry.from(), entry.to());
         switch (entry.reading()) {
-            case READ ->
-                    entry.events().forEach(event -> start(pipeline, event, entry.atMs(), upgraded));
+            case READ -> {
+                // Events below the head had their instances in a backup, or came before the rule.
+                boolean unique = !belowHead && pipeline.graph().spec().unique();
+                for (InputEvent event : entry.events()) {
+                    if (unique && pipeline.keys.isOpen(event.keyHash(), event.keyCheck())) {
+                        Blob _ = payloads.next(event.size());
+                        pipeline.count(Pipeline.Count.DUPLICATES, 1);
+                    } else {
+                        start(pipeline, event, entry.atMs(), upgraded);
+                    }
+                }
+            }
             case UNDECIDED -> pipeline.input.undecided.put(entry.from(), entry.to());
             case LOST -> pipeline.count(Pipeline.Count.LOST, entry.to() - entry.from());
         }
@@ -38,12 +53,15 @@ final class StartApplier {
                         event.keyHash(),
                         payloads.hold(payloads.next(event.size())));
         instance.startedMs = atMs;
-        instance.hops = event.hops();
+        instance.hops = (short) event.hops();
         instance.truncated = event.truncated();
         instance.timeMs = event.dueMs();
         instance.phase = Phase.PARKED;
         instance.graph.users++;
+        instance.flow = instance.graph.flow.isWorkflow ? new Flow(event.keyCheck()) : null;
         pipeline.instances.add(instance);
+        pipeline.keys.add(instance);
+        pipeline.resting.open(instance);
         if (!upgraded || event.dueMs() == 0) {
             pipeline.instances.joinLane(instance);
         }

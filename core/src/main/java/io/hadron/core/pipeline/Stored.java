@@ -18,7 +18,10 @@ final class Stored {
             List.of(
                     PipelineEntry.Order.RETRY,
                     PipelineEntry.Order.CANCEL,
-                    PipelineEntry.Order.RERUN);
+                    PipelineEntry.Order.RERUN,
+                    PipelineEntry.Order.RETRY_LATEST,
+                    PipelineEntry.Order.RERUN_LATEST,
+                    PipelineEntry.Order.COMPENSATE);
     static final List<Phase> PHASES =
             List.of(
                     Phase.BEHIND_KEY,
@@ -28,13 +31,19 @@ final class Stored {
                     Phase.PARKED,
                     Phase.DONE,
                     Phase.CANCELLED,
-                    Phase.DEAD_LETTERED);
+                    Phase.DEAD_LETTERED,
+                    Phase.WAITING,
+                    Phase.COMPENSATED);
     static final List<StageRun.State> STATES =
             List.of(
                     StageRun.State.READY,
                     StageRun.State.TAKEN,
                     StageRun.State.PARKED,
-                    StageRun.State.DONE);
+                    StageRun.State.DONE,
+                    StageRun.State.PENDING,
+                    StageRun.State.WAITING,
+                    StageRun.State.FAILED,
+                    StageRun.State.STOPPED);
     static final List<Note.Kind> KINDS =
             List.of(
                     Note.Kind.DONE,
@@ -43,14 +52,24 @@ final class Stored {
                     Note.Kind.RETRIED,
                     Note.Kind.CANCELLED,
                     Note.Kind.RERUN,
-                    Note.Kind.DEAD_LETTERED);
+                    Note.Kind.DEAD_LETTERED,
+                    Note.Kind.RECEIVED,
+                    Note.Kind.GIVEN_UP,
+                    Note.Kind.COMPENSATING,
+                    Note.Kind.REVISED);
     static final List<Pipeline.Count> COUNTS =
             List.of(
                     Pipeline.Count.STARTED,
                     Pipeline.Count.DONE,
                     Pipeline.Count.CANCELLED,
                     Pipeline.Count.DEAD_LETTERED,
-                    Pipeline.Count.LOST);
+                    Pipeline.Count.LOST,
+                    Pipeline.Count.COMPENSATED,
+                    Pipeline.Count.DUPLICATES,
+                    Pipeline.Count.UNCLAIMED);
+
+    /** Snapshots without workflows have only the first counts. */
+    static final int PLAIN_COUNTS = 5;
 
     private Stored() {}
 

@@ -2,6 +2,7 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.model.StageSpec;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An attempt at a stage, for a worker. It may be sent when all entries before it are committed.
@@ -9,7 +10,8 @@ import java.util.List;
  * @param attempt from 1
  * @param confirm an earlier try may have killed its worker, so the worker must wait until its take
  *     is committed
- * @param inputs the event, followed by the stage's dependencies
+ * @param inputs the event, followed by the stage's dependencies and its item
+ * @param detail null = one record for each dependency, no item and no cause
  */
 public record Task(
         Worker worker,
@@ -21,7 +23,20 @@ public record Task(
         long keyHash,
         Graph graph,
         int stage,
-        List<Blob> inputs) {
+        List<Blob> inputs,
+        @Nullable Detail detail) {
+    /**
+     * The parts of a task that only workflows have.
+     *
+     * @param counts the records of each dependency; -1 = absent
+     * @param item see {@link PipelineEntry.Ref}
+     * @param cause null unless the stage has {@code onFailure}
+     */
+    public record Detail(List<Integer> counts, int item, @Nullable Cause cause) {}
+
+    /** The stage that was given up, and why. Without a stage, the instance was cancelled. */
+    public record Cause(String stage, String reason) {}
+
     public StageSpec spec() {
         return graph.stage(stage);
     }

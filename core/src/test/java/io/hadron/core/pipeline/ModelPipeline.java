@@ -133,6 +133,8 @@ final class ModelPipeline {
             case CANCEL -> cancel(instance);
             case RETRY -> instance.event.truncated() ? Refusal.TRUNCATED : retry(instance, stage);
             case RERUN -> instance.event.truncated() ? Refusal.TRUNCATED : rerun(instance, stage);
+            default ->
+                    throw new IllegalArgumentException("the simulator has the model of workflows");
         };
     }
 

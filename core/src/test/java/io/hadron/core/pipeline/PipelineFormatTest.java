@@ -87,10 +87,12 @@ class PipelineFormatTest {
                                 .toList())
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(PipelineEntry.class.getPermittedSubclasses())
-                                .filter(kind ->
-                                        kind != PipelineEntry.Upgraded.class
-                                                && kind != PipelineEntry.Forgotten.class
-                                                && kind != PipelineEntry.Restored.class
+                                .filter(
+                                        kind ->
+                                                kind != PipelineEntry.Upgraded.class
+                                                        && kind != PipelineEntry.Forgotten.class
+                                                        && kind != PipelineEntry.Restored.class,
+                                        PipelineEntry.OfWorkflow.class
                                                 && kind != PipelineEntry.Unmatched.class)
                                 .toList());
         assertThat(PipelineRecords.entries(bytes("70000000000d01020e07030f0704")))

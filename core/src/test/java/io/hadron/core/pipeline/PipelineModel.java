@@ -99,6 +99,8 @@ final class PipelineModel {
                     pipeline.shortenHistory(pipeline.upgraded ? in.kept() : Integer.MAX_VALUE);
             case PipelineInput.Restore _ -> throw new AssertionError("the model has no restores");
             case PipelineInput.MovePayloads _, PipelineInput.EndBackOffs _ -> {}
+            default ->
+                    throw new IllegalArgumentException("the simulator has the model of workflows");
         }
         assertThat(actual.outcome()).as("model: the outcome of %s", input).isEqualTo(expected);
     }
@@ -267,6 +269,8 @@ final class PipelineModel {
                     stage.deadlineMs = Math.max(stage.deadlineMs, now + in.moreMs());
             case PipelineInput.Complete in -> change(() -> complete(stage, in.outputs()));
             case PipelineInput.Fail in -> change(() -> fail(stage, in.retry()));
+            default ->
+                    throw new IllegalArgumentException("the simulator has the model of workflows");
         }
         return new PipelineOutcome.Accepted();
     }

@@ -214,7 +214,7 @@ final class PipelineWorld {
     private void order() {
         List<InstanceView> known = rig.view().instances(0, oneIn(3)).toList();
         rig.order(
-                pick(List.of(Order.values())),
+                pick(List.of(Order.RETRY, Order.CANCEL, Order.RERUN)),
                 known.isEmpty() ? random.nextLong(rig.view().head() + 1) : pick(known).offset(),
                 oneIn(2) ? "" : pick(STAGES));
     }

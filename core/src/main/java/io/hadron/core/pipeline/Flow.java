@@ -1,0 +1,38 @@
+package io.hadron.core.pipeline;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The state that only an instance of a workflow has. */
+final class Flow {
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** See {@link InputEvent#keyCheck}. */
+    final long keyCheck;
+
+    @Nullable Mailbox mailbox;
+
+    /** The instance was cancelled with compensation. */
+    boolean cancelling;
+
+    // Resting derives the remaining fields after each change.
+
+    /** The next wall time at which a wait ends. */
+    long wakeMs = NEVER;
+
+    /** The set of the waits that lack an event. */
+    char wants;
+
+    int heapBytes;
+
+    /** See {@link PackedInstance}. */
+    Object @Nullable [] packed;
+
+    Flow(long keyCheck) {
+        this.keyCheck = keyCheck;
+    }
+
+    List<Mailbox.Mail> mail() {
+        return mailbox == null ? List.of() : mailbox.mail;
+    }
+}

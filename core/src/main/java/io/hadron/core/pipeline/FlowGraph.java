@@ -1,0 +1,121 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TypePattern;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/** The edges and waits of a revision that the rules of workflows follow, by position. */
+final class FlowGraph {
+    /** An output of a stage. */
+    record Source(int stage, int output) {}
+
+    /**
+     * One stage.
+     *
+     * @param needs the dependencies, followed by the list of {@code each}
+     * @param named the stages in {@code onFailure}
+     * @param handlers the stages that name this one in {@code onFailure}
+     */
+    record Node(
+            List<Integer> after,
+            List<Source> needs,
+            List<Integer> named,
+            List<Integer> handlers,
+            List<TypePattern> types,
+            boolean makesList) {}
+
+    final boolean isWorkflow;
+    final boolean findsByKey;
+    final int eachStages;
+    final int eachOutputs;
+
+    /** All stages, each after its predecessors. */
+    final List<Integer> order = new ArrayList<>();
+
+    /**
+     * The stages that wait for an event. A set of them has one bit for each position in this list.
+     */
+    final List<Integer> waits = new ArrayList<>();
+
+    /** The stages with {@code onFailure}, and those that need an output of a recovering stage. */
+    final BitSet recovering = new BitSet();
+
+    private final List<Node> nodes;
+
+    FlowGraph(PipelineSpec spec, int[][] predecessors) {
+        isWorkflow = spec.isWorkflow();
+        findsByKey = spec.findsByKey();
+        List<StageSpec> each =
+                spec.stages().stream().filter(stage -> stage.each() != null).toList();
+        eachStages = each.size();
+        eachOutputs = each.stream().mapToInt(stage -> stage.outputs().size()).sum();
+        nodes = spec.stages().stream().map(stage -> nodeOf(spec, stage)).toList();
+        BitSet seen = new BitSet();
+        for (int stage = 0; stage < nodes.size(); stage++) {
+            visit(stage, predecessors, seen);
+            if (!node(stage).types.isEmpty()) {
+                waits.add(stage);
+            }
+        }
+    }
+
+    private static Node nodeOf(PipelineSpec spec, StageSpec stage) {
+        List<String> types = stage.await() == null ? List.of() : stage.await().types();
+        List<Integer> handlers =
+                spec.stages().stream()
+                        .filter(other -> other.onFailure().contains(stage.name()))
+                        .map(other -> spec.stageIndex(other.name()))
+                        .toList();
+        return new Node(
+                stage.after().stream().map(spec::stageIndex).toList(),
+                stage.needs().stream().map(needed -> source(spec, needed)).toList(),
+                stage.onFailure().stream().map(spec::stageIndex).toList(),
+                handlers,
+                types.stream().map(TypePattern::parse).toList(),
+                stage.outputs().stream().anyMatch(StageSpec.Output::many));
+    }
+
+    private static Source source(PipelineSpec spec, StageSpec.Dependency needed) {
+        int stage = spec.stageIndex(needed.stage());
+        return new Source(stage, spec.stages().get(stage).outputIndex(needed.output()));
+    }
+
+    private void visit(int stage, int[][] predecessors, BitSet seen) {
+        if (seen.get(stage)) {
+            return;
+        }
+        seen.set(stage);
+        for (int earlier : predecessors[stage]) {
+            visit(earlier, predecessors, seen);
+        }
+        order.add(stage);
+        recovering.set(
+                stage,
+                !node(stage).named.isEmpty()
+                        || node(stage).needs.stream().anyMatch(need -> recovering.get(need.stage)));
+    }
+
+    Node node(int stage) {
+        return nodes.get(stage);
+    }
+
+    /** Returns the bit of a wait for an event; 0 for any other stage. */
+    int bit(int stage) {
+        int position = waits.indexOf(stage);
+        return position < 0 ? 0 : 1 << position;
+    }
+
+    /** Returns the set of the waits for a type. */
+    int waitsFor(String type) {
+        int found = 0;
+        for (int stage : waits) {
+            for (TypePattern pattern : node(stage).types) {
+                found |= pattern.matches(type) ? bit(stage) : 0;
+            }
+        }
+        return found;
+    }
+}

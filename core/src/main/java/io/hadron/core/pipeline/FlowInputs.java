@@ -1,0 +1,96 @@
+package io.hadron.core.pipeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the inputs for the tasks of workflows. */
+final class FlowInputs {
+    private FlowInputs() {}
+
+    /** Adds the event, the dependencies and the item of a task to a list, and describes them. */
+    static Task.Detail collect(StageRun task, List<Blob> inputs) {
+        Instance instance = task.instance;
+        FlowGraph.Node node = instance.graph.flow.node(task.stage);
+        List<Integer> counts = new ArrayList<>();
+        inputs.add(instance.root);
+        for (FlowGraph.Source source : node.needs().subList(0, task.spec().dependencies().size())) {
+            StageRun from = instance.runs[source.stage()];
+            if (from == null || !from.gives(source.output())) {
+                counts.add(-1);
+            } else {
+                List<Blob> records = records(instance, source);
+                inputs.addAll(records);
+                counts.add(records.size());
+            }
+        }
+        if (task.item >= 0) {
+            inputs.add(records(instance, node.needs().getLast()).get(task.item));
+        }
+        return new Task.Detail(
+                counts, task.item, node.named().isEmpty() ? null : cause(instance, node));
+    }
+
+    /** Returns the records of an output that is present. */
+    static List<Blob> records(Instance instance, FlowGraph.Source source) {
+        int wait = instance.graph.flow.bit(source.stage());
+        return wait != 0
+                ? instance.flow().mail().stream()
+                        .filter(mail -> mail.takenBy == wait)
+                        .map(mail -> mail.blob)
+                        .toList()
+                : Objects.requireNonNull(instance.runs[source.stage()])
+                        .records(source.output())
+                        .stream()
+                        .map(result -> Objects.requireNonNull(result.kept))
+                        .toList();
+    }
+
+    private static Task.Cause cause(Instance instance, FlowGraph.Node node) {
+        for (int named : node.named()) {
+            if (instance.is(named, StageRun.State.FAILED)) {
+                return new Task.Cause(
+                        instance.graph.stage(named).name(),
+                        instance.reason(named, OptionalInt.empty()));
+            }
+        }
+        return new Task.Cause("", "the instance was cancelled");
+    }
+
+    /** Returns the limit that the outputs of a task would exceed, or null. */
+    static @Nullable String excess(StageRun task, List<PipelineEntry.Piece> pieces) {
+        Instance instance = task.instance;
+        int[] records = new int[task.spec().outputs().size()];
+        long bytes = 0;
+        for (PipelineEntry.Piece piece : pieces) {
+            records[piece.output()]++;
+            bytes += instance.graph.keeps(task.stage, piece.output()) ? piece.size() : 0;
+        }
+        boolean keepsMore = bytes > 0;
+        for (StageRun other : pieces.isEmpty() ? List.<StageRun>of() : instance.tasks()) {
+            for (StageRun.Result result : other.results()) {
+                bytes += result.kept == null ? 0 : result.kept.size();
+                if (other.stage == task.stage) {
+                    records[result.output]++;
+                }
+            }
+        }
+        for (int i = 0; i < records.length; i++) {
+            if (records[i] > PipelineLimits.LIST_RECORDS) {
+                return "the output "
+                        + task.spec().outputs().get(i).name()
+                        + " has "
+                        + records[i]
+                        + (task.item < 0 ? " records" : " records over all items")
+                        + ", but a list has at most 1,000";
+            }
+        }
+        return keepsMore && bytes > PipelineLimits.KEPT_BYTES
+                ? "the instance would keep "
+                        + bytes
+                        + " bytes of outputs for later stages, 16 MiB are allowed; pass the address of large data"
+                : null;
+    }
+}

@@ -1,0 +1,165 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.StageRun.State;
+import java.util.List;
+import java.util.OptionalInt;
+
+/** Moves one unpacked instance of a workflow on, at one time. Part of the stored format. */
+record FlowStep(Pipeline pipeline, Instance instance, long atMs) {
+    /** Begins the stages that can. Ends the instance, or takes it out of the running ones. */
+    void advance() {
+        for (StageRun run : instance.runs) {
+            if (run instanceof EachRun each) {
+                beginItems(each);
+            }
+        }
+        Outlook outlook = new Outlook(instance);
+        while (parkUnhandled(outlook) || beginHandler(outlook) || beginOrdinary(outlook)) {
+            if (instance.phase.isEnded()) {
+                return;
+            }
+            outlook = new Outlook(instance);
+        }
+        if (outlook.allEnded()) {
+            end(outlook);
+        } else if (!outlook.any(State.READY) && !outlook.any(State.TAKEN)) {
+            Invariant.check(
+                    outlook.any(State.PARKED) || outlook.any(State.WAITING),
+                    "instance %d waits for nothing",
+                    instance.offset);
+            pipeline.instances.move(
+                    instance, outlook.any(State.PARKED) ? Phase.PARKED : Phase.WAITING);
+        }
+    }
+
+    private FlowGraph graph() {
+        return instance.graph.flow;
+    }
+
+    private boolean parkUnhandled(Outlook outlook) {
+        boolean changed = false;
+        for (StageRun run : instance.runs) {
+            if (run != null && outlook.isUnhandled(run.stage)) {
+                changed = true;
+                for (StageRun task : run.tasks()) {
+                    if (task.state == State.FAILED && !instance.phase.isEnded()) {
+                        pipeline.setbacks.unhandled(
+                                task, atMs, instance.reason(task.stage, OptionalInt.of(task.item)));
+                    }
+                }
+                if (run instanceof EachRun each) {
+                    each.sum();
+                }
+            }
+        }
+        return changed;
+    }
+
+    private boolean beginHandler(Outlook outlook) {
+        for (int stage : graph().order) {
+            List<Integer> named = graph().node(stage).named();
+            if (!named.isEmpty() && outlook.canBegin(stage)) {
+                // The stop is stored, so that no later retry does what is compensated here.
+                for (int other : named) {
+                    if (instance.runs[other] == null && outlook.of(other) != State.SKIPPED) {
+                        newRun(other).state = State.STOPPED;
+                    }
+                    stop(other);
+                }
+                begin(stage);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean beginOrdinary(Outlook outlook) {
+        boolean changed = false;
+        for (int stage : graph().order) {
+            if (outlook.canBegin(stage) && !instance.phase.isEnded()) {
+                begin(stage);
+                changed = true;
+            }
+        }
+        return changed;
+    }
+
+    private void begin(int stage) {
+        StageSpec spec = instance.graph.stage(stage);
+        if (spec.each() != null) {
+            int count = FlowInputs.records(instance, graph().node(stage).needs().getLast()).size();
+            EachRun each = new EachRun(instance, stage, atMs, count);
+            instance.runs[stage] = each;
+            beginItems(each);
+        } else if (spec.await() != null) {
+            pipeline.waits.begin(newRun(stage), spec.await(), atMs);
+        } else {
+            StageRun run = newRun(stage);
+            pipeline.queue(run).add(run);
+        }
+    }
+
+    private StageRun newRun(int stage) {
+        StageRun run = new StageRun(instance, stage, atMs);
+        instance.runs[stage] = run;
+        return run;
+    }
+
+    private void beginItems(EachRun each) {
+        if (each.state == State.DONE) {
+            return;
+        }
+        for (StageRun item : each.tasks()) {
+            if (item.state == State.PENDING) {
+                item.attempts = 0;
+                item.dueMs = 0;
+                item.sinceMs = atMs;
+                item.number = instance.run;
+                pipeline.change(item, State.READY);
+            }
+        }
+        each.sum();
+        if (each.state == State.DONE) {
+            pipeline.instances.note(
+                    instance,
+                    each.ended(Note.Kind.DONE, atMs, Math.max(0, atMs - each.sinceMs), ""));
+        }
+    }
+
+    /** Stops what has begun of a stage, except for its running attempts. */
+    void stop(int stage) {
+        StageRun run = instance.runs[stage];
+        if (run == null) {
+            return;
+        }
+        for (StageRun task : run.tasks()) {
+            if (!task.state.isEnded() && task.state != State.TAKEN) {
+                pipeline.change(task, State.STOPPED);
+            }
+        }
+        if (run instanceof EachRun each) {
+            each.sum();
+        }
+        if (!instance.isParked(OptionalInt.empty())) {
+            pipeline.instances.parked.remove(instance);
+        }
+    }
+
+    private void end(Outlook outlook) {
+        for (int stage : graph().order) {
+            if (outlook.of(stage) == State.SKIPPED) {
+                pipeline.queue(instance.graph.stage(stage)).skipped++;
+            }
+        }
+        boolean failed = outlook.any(State.FAILED);
+        if (outlook.any(State.STOPPED) && (instance.flow().cancelling || !failed)) {
+            pipeline.end(instance, Phase.CANCELLED, Pipeline.Count.CANCELLED, atMs);
+        } else if (failed) {
+            pipeline.end(instance, Phase.COMPENSATED, Pipeline.Count.COMPENSATED, atMs);
+        } else {
+            pipeline.end(instance, Phase.DONE, Pipeline.Count.DONE, atMs);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.InstanceView.Place;
+import io.hadron.core.pipeline.InstanceView.Stage;
+import io.hadron.core.pipeline.InstanceView.StageState;
+import io.hadron.core.pipeline.StageRun.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Describes the stages of an unpacked instance. */
+record StageViews(Instance instance, Outlook outlook) {
+    Stage stage(int index) {
+        StageSpec spec = instance.graph.stage(index);
+        StageRun run = instance.runs[index];
+        StageState state =
+                switch (outlook.of(index)) {
+                    case PENDING -> StageState.PENDING;
+                    case READY -> StageState.READY;
+                    case TAKEN -> StageState.RUNNING;
+                    case PARKED -> StageState.PARKED;
+                    case DONE -> StageState.DONE;
+                    case WAITING -> StageState.WAITING;
+                    case SKIPPED -> StageState.SKIPPED;
+                    case FAILED -> StageState.FAILED;
+                    case STOPPED -> StageState.STOPPED;
+                };
+        if (run == null) {
+            return new Stage(
+                    spec.name(),
+                    state,
+                    0,
+                    0,
+                    "",
+                    state == StageState.PENDING ? waitsFor(spec) : List.of(),
+                    List.of(),
+                    outlook.detail(index),
+                    null);
+        }
+        // The first item in the state of the stage stands for all.
+        StageRun task =
+                run.tasks().stream()
+                        .filter(item -> item.state == run.state)
+                        .findFirst()
+                        .orElse(run);
+        InstanceView.Items items =
+                run instanceof EachRun each
+                        ? new InstanceView.Items(
+                                each.tasks().size(),
+                                each.count(State.DONE),
+                                each.count(State.PARKED) + each.count(State.FAILED))
+                        : null;
+        return new Stage(
+                spec.name(),
+                state,
+                task.attempts,
+                task.isActive() || task.state == State.WAITING ? task.dueMs : 0,
+                task.worker,
+                List.of(),
+                places(run),
+                outlook.detail(index),
+                items);
+    }
+
+    private static List<Place> places(StageRun run) {
+        List<Place> places = new ArrayList<>();
+        for (int i = 0; i < run.spec().outputs().size(); i++) {
+            if (run.gives(i)) {
+                StageSpec.Output output = run.spec().outputs().get(i);
+                List<StageRun.Result> records = run.records(i);
+                boolean sent = output.stream() != null && !records.isEmpty();
+                places.add(
+                        new Place(
+                                output.name(),
+                                output.stream(),
+                                sent ? records.getFirst().partition : 0,
+                                sent ? records.getFirst().offset : StageRun.Result.UNKNOWN,
+                                run.spec().givesList(i)
+                                        ? OptionalInt.of(records.size())
+                                        : OptionalInt.empty()));
+            }
+        }
+        return places;
+    }
+
+    private List<String> waitsFor(StageSpec spec) {
+        Predicate<String> open =
+                name -> !outlook.of(instance.graph.spec().stageIndex(name)).isEnded();
+        return Stream.concat(
+                        Stream.concat(spec.onFailure().stream(), spec.after().stream())
+                                .filter(open),
+                        spec.needs().stream()
+                                .filter(needed -> open.test(needed.stage()))
+                                .map(String::valueOf))
+                .distinct()
+                .toList();
+    }
+}

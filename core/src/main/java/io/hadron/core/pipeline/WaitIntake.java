@@ -1,0 +1,66 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.MachineClock;
+import java.util.List;
+
+/** Decides the entries for awaited events, and for the time limits of waits. */
+record WaitIntake(PipelineState state, OpenRecord record, MachineClock clock) {
+    /**
+     * Logs the distance to the wall clock when it has changed, since waits compute their limits
+     * from it.
+     */
+    void followClock() {
+        if (state.workflows) {
+            long aheadMs = wallMs() - clock.nowMs();
+            for (Pipeline pipeline : state.pipelines.values()) {
+                if (pipeline.waits.wallAheadMs != aheadMs) {
+                    record.decideLazily(new PipelineEntry.ClockSet(pipeline.id, aheadMs));
+                }
+            }
+        }
+    }
+
+    private long wallMs() {
+        return clock.toWall(clock.nowMs());
+    }
+
+    void read(PipelineInput.EventRead read) {
+        long offset = read.event().offset();
+        // A scouted event may have gone to an instance that has ended since.
+        if (!deliver(read, offset) && offset >= state.require(read.pipeline()).input.receivedTo) {
+            record.decideLazily(new PipelineEntry.Unclaimed(read.pipeline()));
+        }
+    }
+
+    void scouted(PipelineInput.EventScouted input) {
+        boolean _ = deliver(input.read(), Math.min(input.below(), input.read().event().offset()));
+    }
+
+    private boolean deliver(PipelineInput.EventRead read, long below) {
+        PipelineEntry.Received entry =
+                new PipelineEntry.Received(
+                        read.pipeline(),
+                        clock.nowMs(),
+                        read.event().at(wallMs()),
+                        read.type(),
+                        below);
+        boolean wanted = !state.require(read.pipeline()).waits.receivers(entry, 1).isEmpty();
+        if (wanted) {
+            record.decide(entry, List.of(read.bytes()));
+        }
+        return wanted;
+    }
+
+    void end(PipelineInput.EndWaits input) {
+        Pipeline pipeline = state.require(input.pipeline());
+        WaitsView waits = new WaitsView(pipeline);
+        for (int left = input.most();
+                left > 0 && waits.isDue(input.dueMs(), input.below());
+                left--) {
+            Instance next = pipeline.resting.timers.first();
+            record.decide(
+                    new PipelineEntry.TimedOut(
+                            input.pipeline(), next.offset, input.dueMs(), clock.nowMs()));
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.Mailbox.Mail;
+import io.hadron.core.pipeline.PipelineEntry.Received;
+import io.hadron.core.pipeline.StageRun.State;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/** Begins and ends the waits of one pipeline. Part of the stored format. */
+final class Waits {
+    /** See {@link PipelineEntry.ClockSet}. */
+    long wallAheadMs;
+
+    private final Pipeline pipeline;
+    private final PayloadTable payloads;
+
+    Waits(Pipeline pipeline, PayloadTable payloads) {
+        this.pipeline = pipeline;
+        this.payloads = payloads;
+    }
+
+    /** Tells whether a revision waits for events. */
+    boolean listens() {
+        return pipeline.keys.isKept()
+                && pipeline.graphs.values().stream().anyMatch(graph -> !graph.flow.waits.isEmpty());
+    }
+
+    void begin(StageRun run, StageSpec.Await await, long atMs) {
+        run.state = State.WAITING;
+        run.dueMs =
+                await.timeout() == null
+                        ? 0
+                        : Math.max(1, atMs + wallAheadMs + await.timeout().toMillis());
+        pipeline.queue(run).add(run);
+        if (!await.types().isEmpty() && run.instance.keyHash == InputEvent.NO_KEY) {
+            fail(run, atMs, "the instance's event has no key, so no event can end this wait");
+        } else {
+            takeMail(run, atMs + wallAheadMs, atMs);
+        }
+    }
+
+    /** Returns the instances that take an event, oldest first. */
+    List<Instance> receivers(Received entry, int most) {
+        InputEvent event = entry.event();
+        return pipeline.keys.find(
+                event.keyHash(), event.keyCheck(), most, instance -> takes(instance, entry));
+    }
+
+    private static boolean takes(Instance instance, Received entry) {
+        Flow flow = instance.flow;
+        return flow != null
+                && flow.wants != 0
+                && instance.offset < entry.below()
+                && (flow.wants & instance.graph.flow.waitsFor(entry.type())) != 0
+                && (flow.mailbox == null || flow.mailbox.takes(entry.event()));
+    }
+
+    void received(Received entry) {
+        InputEvent event = entry.event();
+        Blob blob = payloads.next(event.size());
+        Note note =
+                Note.of(
+                        entry.atMs(),
+                        Note.Kind.RECEIVED,
+                        "",
+                        Note.shorten(entry.type())
+                                + " at offset "
+                                + event.offset()
+                                + (event.dueMs() == 0
+                                        ? ""
+                                        : ", delayed until "
+                                                + Instant.ofEpochMilli(event.dueMs())));
+        pipeline.input.receivedTo = Math.max(pipeline.input.receivedTo, event.offset() + 1);
+        for (Instance instance : receivers(entry, Integer.MAX_VALUE)) {
+            pipeline.resting.open(instance);
+            Flow flow = instance.flow();
+            Mailbox mailbox = flow.mailbox == null ? new Mailbox() : flow.mailbox;
+            flow.mailbox = mailbox;
+            mailbox.lastOffset = event.offset();
+            mailbox.mail.add(
+                    new Mail(
+                            payloads.hold(blob),
+                            event.dueMs(),
+                            event.truncated(),
+                            instance.graph.flow.waitsFor(entry.type())));
+            pipeline.instances.note(instance, note);
+            resolve(instance, entry.atMs() + wallAheadMs, false, entry.atMs());
+            pipeline.resting.close();
+        }
+    }
+
+    void timedOut(PipelineEntry.TimedOut entry) {
+        Instance instance = pipeline.instance(entry.offset());
+        Invariant.check(
+                instance.flow().wakeMs <= entry.dueMs(), "no wait ends by %d", entry.dueMs());
+        resolve(instance, entry.dueMs(), true, entry.atMs());
+    }
+
+    private void resolve(Instance instance, long wallMs, boolean limits, long atMs) {
+        boolean changed = false;
+        for (StageRun run : instance.runs) {
+            if (run != null && run.state == State.WAITING) {
+                takeMail(run, wallMs, atMs);
+                if (limits && run.state == State.WAITING && run.dueMs > 0 && run.dueMs <= wallMs) {
+                    expire(run, atMs);
+                }
+                changed |= run.state != State.WAITING;
+            }
+        }
+        if (changed) {
+            pipeline.goOn(instance, atMs);
+        }
+    }
+
+    private void takeMail(StageRun run, long wallMs, long atMs) {
+        int wait = run.instance.graph.flow.bit(run.stage);
+        List<Mail> all = run.instance.flow().mail();
+        Mail mail =
+                all.stream()
+                        .filter(kept -> kept.isFreeFor(wait) && kept.dueMs <= wallMs)
+                        .findFirst()
+                        .orElse(null);
+        if (mail != null && mail.truncated) {
+            all.remove(mail);
+            payloads.release(mail.blob);
+            fail(run, atMs, "the awaited event is larger than 1 MiB");
+        } else if (mail != null) {
+            mail.takenBy = wait;
+            complete(run, atMs);
+        }
+    }
+
+    private void expire(StageRun run, long atMs) {
+        List<String> types = Objects.requireNonNull(run.spec().await()).types();
+        if (types.isEmpty()) {
+            complete(run, atMs);
+        } else {
+            // Many instances may expire at once, so they share the text.
+            fail(
+                    run,
+                    atMs,
+                    Note.shorten("no " + String.join(" or ", types) + " within the time limit")
+                            .intern());
+        }
+    }
+
+    private void complete(StageRun run, long atMs) {
+        pipeline.change(run, State.DONE);
+        pipeline.queue(run).done++;
+        pipeline.instances.note(
+                run.instance, run.ended(Note.Kind.DONE, atMs, Math.max(0, atMs - run.sinceMs), ""));
+    }
+
+    private void fail(StageRun run, long atMs, String reason) {
+        pipeline.endAttempt(run, atMs, Math.max(0, atMs - run.sinceMs), reason);
+        pipeline.setbacks.giveUp(run, atMs, reason);
+    }
+
+    /** Frees the event of a wait that runs again, or drops it so that the wait needs a new one. */
+    void rewind(Instance instance, int stage, boolean drop) {
+        int wait = instance.graph.flow.bit(stage);
+        for (Mail mail : wait == 0 ? List.<Mail>of() : List.copyOf(instance.flow().mail())) {
+            if (mail.takenBy == wait) {
+                mail.takenBy = 0;
+                if (drop) {
+                    instance.flow().mail().remove(mail);
+                    payloads.release(mail.blob);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.hadron.core.pipeline;
+
+/** The waits of a pipeline on one partition, for reading. */
+public final class WaitsView {
+    private final Pipeline pipeline;
+
+    WaitsView(Pipeline pipeline) {
+        this.pipeline = pipeline;
+    }
+
+    /** Tells whether a revision that is in use waits for events. */
+    public boolean listens() {
+        return pipeline.waits.listens();
+    }
+
+    /** Tells whether a revision that is in use waits for a type. */
+    public boolean awaits(String type) {
+        for (Graph graph : pipeline.graphs.values()) {
+            if (graph.flow.waitsFor(type) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the offset from which awaited events must be scouted before the head moves on, or -1.
+     */
+    public long rereadFrom() {
+        return pipeline.input.rereadFrom;
+    }
+
+    /** Returns the next wall time at which a wait ends, or {@link Long#MAX_VALUE}. */
+    public long nextEndMs() {
+        return pipeline.resting.timers.isEmpty()
+                ? Flow.NEVER
+                : pipeline.resting.timers.first().flow().wakeMs;
+    }
+
+    /** Tells whether {@link PipelineInput.EndWaits} would end a wait. */
+    public boolean isDue(long wallMs, long below) {
+        return nextEndMs() <= wallMs && pipeline.resting.timers.first().offset < below;
+    }
+}
