@@ -1,26 +1,19 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.control.pipeline.OutputChecks.Refused;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.CompactedWrites;
-import io.hadron.control.stream.MirrorWrites;
-import io.hadron.core.model.Names;
-import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
-import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.Note;
 import io.hadron.core.pipeline.PipelineEntry;
 import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineLimits;
 import io.hadron.core.pipeline.PipelineOutcome;
 import io.hadron.core.pipeline.PipelinesView;
 import io.hadron.core.pipeline.Retry;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.KeyHash;
 import io.hadron.proto.wire.Failure;
-import io.hadron.proto.wire.TaskOutput;
 import io.hadron.proto.wire.TaskRefusal;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportKind;
@@ -29,7 +22,6 @@ import io.hadron.proto.wire.TaskReportResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * can always be written. Shard thread only.
  */
 final class TaskReports {
-    /** Publishers count up to this many bytes for each encoded byte of a record. */
-    private static final int MOST_COUNTED = 5;
-
     /**
      * An answer waits this long for outputs. The worker sends no further reports while several
      * answers are missing.
@@ -57,18 +46,6 @@ final class TaskReports {
     /** An answer that waits until outputs are in their streams. */
     private record Awaited(
             List<Completion> completions, TaskReportResponse.Builder response, Runnable answer) {}
-
-    /** An output cannot be accepted. */
-    private static final class Refused extends Exception {
-        private static final long serialVersionUID = 1;
-
-        final ErrorCode code;
-
-        Refused(ErrorCode code, String message) {
-            super(message, null, false, false);
-            this.code = code;
-        }
-    }
 
     TaskReports(PipelineWriter writer) {
         this.writer = writer;
@@ -216,109 +193,46 @@ final class TaskReports {
             writer.step(new PipelineInput.GiveBack(worker, report.getToken()));
             return false;
         }
+        OutputChecks checks = new OutputChecks(writer, held, report);
+        int absent = checks.absent();
         List<StageSpec.Output> declared = held.spec().outputs();
-        List<String> names = report.getOutputsList().stream().map(TaskOutput::getName).toList();
-        List<TargetPartition> targets = new ArrayList<>(declared.size());
-        List<ByteBuffer> bytes = new ArrayList<>(declared.size());
-        if (names.size() != declared.size()
-                || !declared.stream().allMatch(output -> names.contains(output.name()))) {
-            throw new Refused(
-                    ErrorCode.OUTPUTS_MISMATCH,
-                    "the stage declares the outputs "
-                            + declared.stream().map(StageSpec.Output::name).toList()
-                            + ", but got "
-                            + names.stream()
-                                    .limit(StageSpec.MAX_OUTPUTS + 1L)
-                                    .map(Names::quoted)
-                                    .toList());
+        List<PipelineEntry.Piece> pieces = new ArrayList<>(outputs.size());
+        List<TargetPartition> targets = new ArrayList<>(outputs.size());
+        List<ByteBuffer> bytes = new ArrayList<>(outputs.size());
+        for (int position = 0; position < declared.size(); position++) {
+            for (int i = 0; i < outputs.size(); i++) {
+                if (report.getOutputs(i).getName().equals(declared.get(position).name())) {
+                    TargetPartition target =
+                            checks.target(
+                                    declared.get(position), report.getOutputs(i), outputs.get(i));
+                    bytes.add(outputs.get(i).bytes());
+                    pieces.add(
+                            new PipelineEntry.Piece(position, target, bytes.getLast().remaining()));
+                    if (target != null && !(held.workflow() && targets.contains(target))) {
+                        targets.add(target);
+                    }
+                }
+            }
         }
-        for (StageSpec.Output output : declared) {
-            int index = names.indexOf(output.name());
-            targets.add(target(held, output, report.getOutputs(index), outputs.get(index)));
-            bytes.add(outputs.get(index).bytes());
+        String excess =
+                held.workflow() ? writer.view.excess(worker, report.getToken(), pieces) : null;
+        if (excess != null) {
+            throw new Refused(ErrorCode.OUTPUTS_MISMATCH, excess);
         }
         completions.add(new Completion(held.ref(), targets));
         writer.services
                 .traffic()
                 .stageEnded(worker.pipelineName(), worker.stage(), true, report.getTookMs());
         return accepts(
-                new PipelineInput.Complete(
-                        worker, report.getToken(), report.getTookMs(), targets, bytes));
-    }
-
-    private TargetPartition target(
-            PipelinesView.Held held,
-            StageSpec.Output declared,
-            TaskOutput head,
-            ReportedOutput output)
-            throws Refused {
-        String what = "the output " + declared.name();
-        refuse(what, output.flaw());
-        SchemaObject.StreamInfo stream = writer.metadata().stream(declared.stream());
-        if (stream == null || stream.spec().dedupe() != null) {
-            throw new Refused(
-                    ErrorCode.UNKNOWN_STREAM,
-                    what + " goes to " + declared.stream() + ", which was deleted");
-        }
-        refuse(what, MirrorWrites.refusal(stream.name(), stream.spec()));
-        refuse(what, CompactedWrites.refusal(output.bytes(), stream.name(), stream.spec()));
-        long limit = Math.min(PipelineLimits.RECORD_BYTES, stream.spec().maxRecordSize().bytes());
-        if (output.bytes().remaining() > limit / MOST_COUNTED
-                && Events.size(output.bytes()) > limit) {
-            throw new Refused(
-                    ErrorCode.RECORD_TOO_LARGE,
-                    what
-                            + " has "
-                            + Events.size(output.bytes())
-                            + " bytes, "
-                            + limit
-                            + " are allowed");
-        }
-        String untimely =
-                OutputTimes.problemOf(
-                        output.bytes(),
-                        OutputTimes.retentionMs(stream),
-                        writer.services.clock().wallMs());
-        if (untimely != null) {
-            throw new Refused(ErrorCode.INVALID_TIMESTAMP, what + ": " + untimely);
-        }
-        int partitions = stream.spec().partitions();
-        if (head.hasPartition() && Integer.toUnsignedLong(head.getPartition()) >= partitions) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST,
-                    what
-                            + " names partition "
-                            + Integer.toUnsignedString(head.getPartition())
-                            + ", but "
-                            + declared.stream()
-                            + " has "
-                            + partitions);
-        }
-        return new TargetPartition(
-                stream.id(),
-                head.hasPartition()
-                        ? head.getPartition()
-                        : partition(held, output.bytes(), partitions));
-    }
-
-    private static void refuse(String what, @Nullable Failure flaw) throws Refused {
-        if (flaw != null) {
-            throw new Refused(
-                    Objects.requireNonNullElse(
-                            ErrorCode.of(flaw.getCode()), ErrorCode.INVALID_BATCH),
-                    what + ": " + flaw.getMessage());
-        }
-    }
-
-    private int partition(PipelinesView.Held held, ByteBuffer output, int partitions) {
-        byte[] key = Events.record(output).copyKey();
-        if (key != null) {
-            return KeyHash.partition(key, partitions);
-        }
-        // Without any key, one input partition writes to one partition, so that its outputs share
-        // batches.
-        return held.keyHash() == InputEvent.NO_KEY
-                ? writer.partition.place().index() % partitions
-                : InputEvent.partition(held.keyHash(), partitions);
+                held.workflow()
+                        ? new PipelineInput.Produce(
+                                worker,
+                                report.getToken(),
+                                report.getTookMs(),
+                                absent,
+                                pieces,
+                                bytes)
+                        : new PipelineInput.Complete(
+                                worker, report.getToken(), report.getTookMs(), targets, bytes));
     }
 }

@@ -1,0 +1,181 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.stream.CompactedWrites;
+import io.hadron.control.stream.MirrorWrites;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.PipelinesView;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.KeyHash;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.TaskOutput;
+import io.hadron.proto.wire.TaskReport;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the outputs of one task, and chooses their partitions. Shard thread only. */
+record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport report) {
+    /** Publishers count up to this many bytes for each encoded byte of a record. */
+    private static final int MOST_COUNTED = 5;
+
+    /** An output cannot be accepted. */
+    static final class Refused extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final ErrorCode code;
+
+        Refused(ErrorCode code, String message) {
+            super(message, null, false, false);
+            this.code = code;
+        }
+    }
+
+    /**
+     * Compares the names with the declared outputs. Returns one bit for each output that is absent.
+     */
+    int absent() throws Refused {
+        List<StageSpec.Output> declared = held.spec().outputs();
+        int[] records = new int[declared.size()];
+        for (TaskOutput output : report.getOutputsList()) {
+            records[position(output.getName())]++;
+        }
+        int lists = 0;
+        for (String name : report.getListsList()) {
+            lists |= 1 << position(name);
+        }
+        int absent = 0;
+        for (int i = 0; i < records.length; i++) {
+            StageSpec.Output output = declared.get(i);
+            boolean list = (lists & (1 << i)) != 0;
+            if (!list && records[i] == 0 && output.optional()) {
+                absent |= 1 << i;
+            } else if (!list && records[i] != 1) {
+                throw mismatch();
+            } else if (list != output.many()) {
+                throw new Refused(
+                        ErrorCode.OUTPUTS_MISMATCH,
+                        "the output "
+                                + output.name()
+                                + (list
+                                        ? " is one record, but got a list"
+                                        : " is a list, but got one record"));
+            }
+        }
+        return absent;
+    }
+
+    private int position(String name) throws Refused {
+        int position = held.spec().outputIndex(name);
+        if (position < 0) {
+            throw mismatch();
+        }
+        return position;
+    }
+
+    private Refused mismatch() {
+        List<String> lists =
+                report.getListsList().stream().limit(StageSpec.MAX_OUTPUTS + 1L).toList();
+        Stream<String> singles =
+                report.getOutputsList().stream()
+                        .map(TaskOutput::getName)
+                        .filter(name -> !lists.contains(name));
+        return new Refused(
+                ErrorCode.OUTPUTS_MISMATCH,
+                "the stage declares the outputs "
+                        + held.spec().outputs().stream()
+                                .map(output ->
+                                        output.name() + (output.optional() ? " (optional)" : ""))
+                                .toList()
+                        + ", but got "
+                        + Stream.concat(singles, lists.stream())
+                                .limit(StageSpec.MAX_OUTPUTS + 1L)
+                                .map(Names::quoted)
+                                .toList());
+    }
+
+    /** Checks one record. Returns null for an output without a stream. */
+    @Nullable TargetPartition target(
+            StageSpec.Output declared, TaskOutput head, ReportedOutput output) throws Refused {
+        String what = "the output " + declared.name();
+        refuse(what, output.flaw());
+        if (declared.stream() == null) {
+            checkSize(what, output, PipelineLimits.RECORD_BYTES);
+            return null;
+        }
+        SchemaObject.StreamInfo stream = writer.metadata().stream(declared.stream());
+        if (stream == null || stream.spec().dedupe() != null) {
+            throw new Refused(
+                    ErrorCode.UNKNOWN_STREAM,
+                    what + " goes to " + declared.stream() + ", which was deleted");
+        }
+        refuse(what, MirrorWrites.refusal(stream.name(), stream.spec()));
+        refuse(what, CompactedWrites.refusal(output.bytes(), stream.name(), stream.spec()));
+        long limit = Math.min(PipelineLimits.RECORD_BYTES, stream.spec().maxRecordSize().bytes());
+        checkSize(what, output, limit);
+        String untimely =
+                OutputTimes.problemOf(
+                        output.bytes(),
+                        OutputTimes.retentionMs(stream),
+                        writer.services.clock().wallMs());
+        if (untimely != null) {
+            throw new Refused(ErrorCode.INVALID_TIMESTAMP, what + ": " + untimely);
+        }
+        int partitions = stream.spec().partitions();
+        if (head.hasPartition() && Integer.toUnsignedLong(head.getPartition()) >= partitions) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    what
+                            + " names partition "
+                            + Integer.toUnsignedString(head.getPartition())
+                            + ", but "
+                            + declared.stream()
+                            + " has "
+                            + partitions);
+        }
+        return new TargetPartition(
+                stream.id(),
+                head.hasPartition() ? head.getPartition() : partition(output.bytes(), partitions));
+    }
+
+    private static void refuse(String what, @Nullable Failure flaw) throws Refused {
+        if (flaw != null) {
+            throw new Refused(
+                    Objects.requireNonNullElse(
+                            ErrorCode.of(flaw.getCode()), ErrorCode.INVALID_BATCH),
+                    what + ": " + flaw.getMessage());
+        }
+    }
+
+    private int partition(ByteBuffer output, int partitions) {
+        byte[] key = Events.record(output).copyKey();
+        if (key != null) {
+            return KeyHash.partition(key, partitions);
+        }
+        // Without any key, one input partition writes to one partition, so that its outputs share
+        // batches.
+        return held.keyHash() == InputEvent.NO_KEY
+                ? writer.partition.place().index() % partitions
+                : InputEvent.partition(held.keyHash(), partitions);
+    }
+
+    private static void checkSize(String what, ReportedOutput output, long limit) throws Refused {
+        if (output.bytes().remaining() > limit / MOST_COUNTED
+                && Events.size(output.bytes()) > limit) {
+            throw new Refused(
+                    ErrorCode.RECORD_TOO_LARGE,
+                    what
+                            + " has "
+                            + Events.size(output.bytes())
+                            + " bytes, "
+                            + limit
+                            + " are allowed");
+        }
+    }
+}
