@@ -2,7 +2,7 @@ package io.hadron.control.pipeline;
 
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.InstanceView;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.pipeline.PipelinesView;
 import io.hadron.proto.wire.ObjectBacklog;
@@ -32,15 +32,9 @@ record PipelineBacklog(PipelinesView pipelines, PartitionPlace place) {
                 .filter(instance -> !instance.phase().isEnded())
                 .forEach(instance -> {
                     Set<String> streams = new TreeSet<>();
-                    List<InstanceView.Stage> runs = instance.stages();
-                    for (int i = 0; i < runs.size(); i++) {
-                        if (runs.get(i).state() != InstanceView.StageState.DONE) {
-                            stages.merge(runs.get(i).name(), 1L, Long::sum);
-                            instance.graph()
-                                    .stage(i)
-                                    .outputs()
-                                    .forEach(output -> streams.add(output.stream().toString()));
-                        }
+                    for (StageSpec stage : instance.stagesLeft()) {
+                        stages.merge(stage.name(), 1L, Long::sum);
+                        stage.streams().forEach(stream -> streams.add(stream.toString()));
                     }
                     streams.forEach(stream -> outputs.merge(stream, 1L, Long::sum));
                 });

@@ -1,5 +1,6 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.InstanceView;
 import io.hadron.core.pipeline.Note;
 import io.hadron.core.pipeline.PipelineView;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class PipelineWire {
 
     static PipelineFigures.Builder figures(PipelineView view, long nowMs) {
         PipelineView.Counts counts = view.counts();
+        PipelineView.FlowCounts flow = view.flowCounts();
         PipelineFigures.Builder figures =
                 PipelineFigures.newBuilder()
                         .setRevision(view.graph().revision())
@@ -39,6 +42,11 @@ final class PipelineWire {
                         .setCancelled(counts.cancelled())
                         .setDeadLettered(counts.deadLettered())
                         .setLost(counts.lost())
+                        .setAwaiting(flow.waiting())
+                        .setCompensated(flow.compensated())
+                        .setDuplicates(flow.duplicates())
+                        .setUnclaimed(flow.unclaimed())
+                        .setKeyedOpen(view.findsByKey() ? counts.open() : 0)
                         .setUnmatched(view.unmatched())
                         .setUnplaced(view.unplaced());
         for (PipelineView.Stage stage : view.stages()) {
@@ -46,6 +54,9 @@ final class PipelineWire {
                     StageFigures.newBuilder()
                             .setName(stage.name())
                             .setWaiting(stage.waiting())
+                            .setWait(stage.isWait())
+                            .setAwaiting(stage.awaiting())
+                            .setSkipped(stage.skipped())
                             .setBackingOff(stage.backingOff())
                             .setInFlight(stage.inFlight())
                             .setParked(stage.parked())
@@ -71,6 +82,7 @@ final class PipelineWire {
                         .setRun(instance.run())
                         .setPhase(instance.phase().name())
                         .setRevision(instance.graph().revision())
+                        .setCancelling(instance.isCancelling())
                         .setStartedMs(instance.startedMs())
                         .setTimeMs(instance.timeMs());
         if (instance.behind() >= 0) {
@@ -86,20 +98,24 @@ final class PipelineWire {
                             .setWorker(stage.worker());
             if (whole) {
                 out.addAllWaitsFor(stage.waitsFor());
-                stage.outputs()
-                        .forEach(place ->
-                                out.addOutputs(
-                                        OutputPlace.newBuilder()
-                                                .setName(place.name())
-                                                .setStream(place.stream().toString())
-                                                .setPartition(place.partition())
-                                                .setOffset(place.offset())));
+                out.setDetail(stage.detail());
+                stage.outputs().forEach(place -> out.addOutputs(place(place)));
+            }
+            StageSpec.Await await = instance.graph().stage(row.getStagesCount() - 1).await();
+            if (await != null) {
+                out.addAllAwaits(await.types());
+            }
+            InstanceView.Items items = stage.items();
+            if (items != null) {
+                out.setItems(items.all())
+                        .setItemsDone(items.done())
+                        .setItemsGivenUp(items.givenUp());
             }
         }
         List<Note> notes = whole ? instance.notes() : lastReasons(instance);
         for (Note note : notes) {
-            row.addNotes(
-                    InstanceNote.newBuilder()
+            InstanceNote.Builder line =
+                    row.addNotesBuilder()
                             .setAtMs(note.atMs())
                             .setKind(note.kind().name())
                             .setStage(
@@ -109,9 +125,23 @@ final class PipelineWire {
                             .setAttempt(note.attempt())
                             .setTookMs(note.tookMs())
                             .setWho(note.who())
-                            .setText(note.text()));
+                            .setText(note.text());
+            if (note.item() >= 0) {
+                line.setIndex(note.item());
+            }
         }
         return row;
+    }
+
+    private static OutputPlace.Builder place(InstanceView.Place place) {
+        OutputPlace.Builder out =
+                OutputPlace.newBuilder()
+                        .setName(place.name())
+                        .setStream(Objects.toString(place.stream(), ""))
+                        .setPartition(place.partition())
+                        .setOffset(place.offset());
+        place.count().ifPresent(out::setCount);
+        return out;
     }
 
     /** Returns the last reason of each parked stage, or else of the instance; the oldest first. */
@@ -119,11 +149,14 @@ final class PipelineWire {
         List<Note> reasons =
                 instance.notes().reversed().stream()
                         .filter(note ->
-                                !note.text().isEmpty() && note.kind() != Note.Kind.DEAD_LETTERED)
+                                !note.text().isEmpty()
+                                        && note.stage() >= 0
+                                        && note.kind() != Note.Kind.DEAD_LETTERED)
                         .toList();
         Map<Integer, Note> parked = new LinkedHashMap<>();
         for (Note note : reasons) {
-            if (note.stage() >= 0
+            // A failure of an item may have been overcome since.
+            if ((note.item() < 0 || note.kind() == Note.Kind.PARKED)
                     && instance.isAt(instance.graph().stage(note.stage()).name(), true)) {
                 parked.putIfAbsent(note.stage(), note);
             }
