@@ -3,18 +3,12 @@ package io.hadron.control.pipeline;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
-import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.Blob;
 import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.InstanceView;
-import io.hadron.core.pipeline.Phase;
-import io.hadron.core.pipeline.PipelineEntry.Order;
 import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineInput.OrderGiven;
 import io.hadron.core.pipeline.PipelineLimits;
-import io.hadron.core.pipeline.PipelineOutcome;
-import io.hadron.core.pipeline.PipelineOutcome.Refusal;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
@@ -22,7 +16,6 @@ import io.hadron.proto.wire.InstancesRequest;
 import io.hadron.proto.wire.InstancesResponse;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.PipelineFigures;
-import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.PipelineOrderResponse;
 import java.util.ArrayList;
@@ -44,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class PipelineOperations {
     private static final int MOST_ROWS = 200;
     private static final int SCANNED_PER_REQUEST = 10_000;
-    private static final int ORDERS_PER_REQUEST = 2_000;
 
     private final PipelineWriter writer;
     private final Function<ObjectId, @Nullable String> problems;
@@ -204,29 +196,10 @@ public final class PipelineOperations {
         serve(
                 request.getAt(),
                 reply,
-                (id, view) -> {
+                (_, view) -> {
                     PipelineOrderResponse.Builder response = PipelineOrderResponse.newBuilder();
                     Failure refusal =
-                            switch (request.getOrder()) {
-                                case ORDER_PAUSE, ORDER_RESUME -> {
-                                    boolean pause = request.getOrder() == PipelineOrder.ORDER_PAUSE;
-                                    writer.step(new PipelineInput.SetPaused(id, pause));
-                                    yield null;
-                                }
-                                case ORDER_RETRY ->
-                                        order(Order.RETRY, view, request, who, response);
-                                case ORDER_CANCEL ->
-                                        order(Order.CANCEL, view, request, who, response);
-                                case ORDER_RERUN ->
-                                        order(Order.RERUN, view, request, who, response);
-                                case ORDER_RETRY_LATEST,
-                                        ORDER_RERUN_LATEST,
-                                        ORDER_COMPENSATE,
-                                        ORDER_MISSING,
-                                        UNRECOGNIZED ->
-                                        Failures.of(
-                                                ErrorCode.INVALID_REQUEST, "the order is unknown");
-                            };
+                            new InstanceOrder(writer, view, request, who, response).give();
                     afterCommit(
                             reply,
                             () -> {
@@ -237,78 +210,5 @@ public final class PipelineOperations {
                                 }
                             });
                 });
-    }
-
-    private @Nullable Failure order(
-            Order order,
-            PipelineView view,
-            PipelineOrderRequest request,
-            String who,
-            PipelineOrderResponse.Builder response) {
-        ObjectId id = new ObjectId(request.getAt().getPipeline());
-        String stage = request.getStage();
-        if (request.getAllParked()) {
-            List<InstanceView> parked =
-                    view.instances(request.getOffset(), true).limit(ORDERS_PER_REQUEST).toList();
-            for (InstanceView instance : parked) {
-                if ((stage.isEmpty() || instance.isAt(stage, true))
-                        && give(new OrderGiven(order, id, instance.offset(), stage, who)) == null) {
-                    response.setChanged(response.getChanged() + 1);
-                }
-            }
-            if (parked.size() == ORDERS_PER_REQUEST) {
-                response.setNext(parked.getLast().offset() + 1);
-            }
-            return null;
-        }
-        InstanceView instance = view.instance(request.getOffset());
-        boolean repeated =
-                instance != null
-                        && (order == Order.RERUN
-                                ? instance.run() != request.getRun()
-                                : order == Order.CANCEL && instance.phase() == Phase.CANCELLED);
-        Refusal refusal =
-                repeated ? null : give(new OrderGiven(order, id, request.getOffset(), stage, who));
-        response.setChanged(repeated || refusal != null ? 0 : 1);
-        return refusal == null
-                ? null
-                : failure(
-                        refusal,
-                        view.name()
-                                + " "
-                                + writer.partition.place().index()
-                                + "/"
-                                + request.getOffset(),
-                        stage);
-    }
-
-    /** Returns null, or why the instance was left as it is. */
-    private @Nullable Refusal give(OrderGiven order) {
-        return writer.step(order) instanceof PipelineOutcome.Refused(Refusal reason)
-                ? reason
-                : null;
-    }
-
-    private static @Nullable Failure failure(Refusal refusal, String instance, String stage) {
-        return switch (refusal) {
-            case UNKNOWN_INSTANCE ->
-                    Failures.of(ErrorCode.UNKNOWN_INSTANCE, "there is no instance " + instance);
-            case UNKNOWN_STAGE ->
-                    Failures.of(
-                            ErrorCode.UNKNOWN_STAGE,
-                            "the revision of " + instance + " has no stage " + Names.quoted(stage));
-            case NOT_PARKED -> null; // a retry whose answer was lost is repeated
-            case ENDED -> Failures.of(ErrorCode.INSTANCE_STATE, instance + " has ended already");
-            case OPEN ->
-                    Failures.of(
-                            ErrorCode.INSTANCE_STATE,
-                            instance + " is open; cancel it before a rerun");
-            case TRUNCATED ->
-                    Failures.of(
-                            ErrorCode.INSTANCE_STATE,
-                            "the event of "
-                                    + instance
-                                    + " is larger than 1 MiB; the instance can only be cancelled");
-        };
     }
 }
