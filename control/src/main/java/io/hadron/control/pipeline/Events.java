@@ -1,5 +1,6 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.control.shard.Sha256;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.machine.Invariant;
@@ -7,6 +8,7 @@ import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.Output;
 import io.hadron.core.pipeline.OutputLane;
 import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
@@ -20,6 +22,7 @@ import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,12 +40,25 @@ final class Events {
     /** A record that fills a stream's limit has some bytes of encoding on top. */
     private static final int SLACK_BYTES = 16 << 10;
 
-    /** An event that can start an instance. */
+    /** The part of an event's type that is compared with the awaited types, and logged. */
+    private static final int TYPE_LENGTH = 1_024;
+
+    private static final ThreadLocal<MessageDigest> SHA = ThreadLocal.withInitial(Sha256::create);
+
+    /** An event in its stored form. */
     record Found(InputEvent event, ByteBuffer bytes) {}
 
     private Events() {}
 
-    static Found of(RecordView record) {
+    /** Returns the type of a record if the pipeline waits for it, or null. */
+    static @Nullable String awaitedType(RecordView record, PipelineView view) {
+        String type = view.findsByKey() ? text(record, ReservedHeaders.TYPE) : null;
+        String cut = type == null ? null : type.substring(0, Math.min(type.length(), TYPE_LENGTH));
+        return cut != null && view.waits().awaits(cut) ? cut : null;
+    }
+
+    /** Copies a record. With {@code checked}, the event gets its {@link InputEvent#keyCheck}. */
+    static Found of(RecordView record, boolean checked) {
         byte[] key = record.copyKey();
         List<RecordHeader> headers = record.headers();
         ByteBuffer value = record.value();
@@ -69,9 +85,16 @@ final class Events {
         }
         int hops = Math.clamp(number(headers, ReservedHeaders.HOPS), 0, PipelineLimits.HOPS);
         long dueMs = Math.max(0, number(headers, ReservedHeaders.DELIVER_AT));
+        long check = checked && key != null ? ByteBuffer.wrap(SHA.get().digest(key)).getLong() : 0;
         return new Found(
                 new InputEvent(
-                        record.offset(), hash(key), hops, dueMs, truncated, bytes.remaining()),
+                        record.offset(),
+                        hash(key),
+                        hops,
+                        dueMs,
+                        truncated,
+                        bytes.remaining(),
+                        check),
                 bytes);
     }
 

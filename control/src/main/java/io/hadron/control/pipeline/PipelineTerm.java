@@ -16,6 +16,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.Graph;
 import io.hadron.core.pipeline.PipelineEffect;
 import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineMachine;
@@ -35,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -187,6 +189,15 @@ public final class PipelineTerm {
             feed.end(refusal);
             return null;
         }
+        Graph graph =
+                Objects.requireNonNull(
+                                writer.view.pipeline(new ObjectId(request.getAt().getPipeline())))
+                        .graph();
+        int stage = graph.spec().stageIndex(request.getStage());
+        if (!request.getLists() && stage >= 0 && TaskPushes.needsLists(graph, graph.stage(stage))) {
+            feed.end(TaskPushes.tooOld(graph.stage(stage)));
+            return null;
+        }
         PipelineInput join =
                 new PipelineInput.WorkerJoined(
                         new ObjectId(request.getAt().getPipeline()),
@@ -206,7 +217,7 @@ public final class PipelineTerm {
         if (request.getPulls()) {
             writer.step(new PipelineInput.WorkerDemands(worker, 0));
         }
-        WorkerChannel opened = new WorkerChannel(worker, feed, writer);
+        WorkerChannel opened = new WorkerChannel(worker, feed, writer, request.getLists());
         channels.put(worker, opened);
         feed.opened(StageOpened.newBuilder().setPulls(request.getPulls()).build());
         writer.queueFlush();
@@ -260,22 +271,30 @@ public final class PipelineTerm {
             writer.step(new PipelineInput.Upgrade());
         }
         writer.step(new PipelineInput.TimePassed(writer.services.clock().wallAheadMs()));
+        long wakeMs = Long.MAX_VALUE;
         // The progress of a backup comes after its records.
         if (!(partition.spec().mirror() instanceof MirrorSpec.Restored)) {
-            pumps.values().forEach(StartPump::run);
+            for (StartPump pump : pumps.values()) {
+                wakeMs = Math.min(wakeMs, pump.run());
+            }
         }
-        writer.step(new PipelineInput.OfferTasks(TASKS_PER_TURN));
+        writer.step(new PipelineInput.OfferTasks(TASKS_PER_TURN, partition.heap().listRoom()));
         outputs.run();
         channels.values().forEach(WorkerChannel::send);
         writer.write();
-        deadline.set(machine.nextDeadlineMs());
+        deadline.set(Math.min(wakeMs, machine.nextDeadlineMs()));
     }
 
     private void send(List<Task> tasks) {
         Set<WorkerChannel> receivers = new LinkedHashSet<>();
         for (Task task : tasks) {
             WorkerChannel channel = channels.get(task.worker());
-            if (channel != null) {
+            if (channel != null
+                    && !channel.knowsLists
+                    && TaskPushes.needsLists(task.graph(), task.spec())) {
+                close(channel);
+                channel.feed.end(TaskPushes.tooOld(task.spec()));
+            } else if (channel != null) {
                 channel.add(task);
                 receivers.add(channel);
             }

@@ -82,7 +82,7 @@ final class PipelineWriter {
         this.writtenEnd = log.endOffset();
         this.view = machine.view();
         int batchBytes = Math.min(BATCH_BYTES, partition.maxBatchBytes() / 2);
-        this.open = machine.lead(log.term(), batchBytes, nowMs());
+        this.open = machine.lead(log.term(), batchBytes, nowMs(), services.clock().wallAheadMs());
     }
 
     /** Gives the machine an input, and passes its effects on. */

@@ -1,8 +1,5 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.log.ReadResult;
-import io.hadron.control.shard.StoredBatch;
-import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Ordering;
@@ -11,7 +8,6 @@ import io.hadron.core.partition.Intent;
 import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineView;
-import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.nio.ByteBuffer;
@@ -28,14 +24,9 @@ import org.slf4j.LoggerFactory;
  * Reads the input of one pipeline, and starts instances for the events that match. Shard thread
  * only.
  */
-final class StartPump {
+final class StartPump implements InputReader.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(StartPump.class);
     private static final long HEAP_RETRY_MS = 250;
-    private static final long RETRY_MS = 50;
-    private static final long DAMAGE_RETRY_MS = 5_000;
-
-    /** The share of a replication message that one read takes. */
-    private static final int READ_SHARE = 4;
 
     /** Limits of the events that are held in memory, since a compressed batch may hold many. */
     private static final int MOST_EVENTS = 4_096;
@@ -55,6 +46,11 @@ final class StartPump {
     /** The offsets of the records between the found events that matched no trigger. */
     private final Deque<Long> unmatched = new ArrayDeque<>();
 
+    private final Deque<PipelineInput.EventRead> awaited = new ArrayDeque<>();
+    private final InputReader reader;
+    private final EventScout scout;
+    private final WaitLimits limits;
+
     private List<TypePattern> triggers = List.of();
     private long revision;
 
@@ -63,19 +59,25 @@ final class StartPump {
 
     private long to;
     private int foundBytes;
-    private boolean busy;
+
     private boolean awaitsHeap;
-    private @Nullable String problem;
 
     StartPump(ObjectId id, PipelineWriter writer) {
         this.id = id;
         this.writer = writer;
         this.partition = writer.partition;
+        this.reader = new InputReader(id, writer, this);
+        this.scout = new EventScout(id, writer);
+        this.limits = new WaitLimits(id, writer, scout);
     }
 
     /** Returns why the input cannot be read, or null. */
     @Nullable String problem() {
         PipelineView view = writer.view.pipeline(id);
+        String problem = reader.problem() != null ? reader.problem() : scout.problem();
+        if (problem == null && view != null && waitsForListRoom(view)) {
+            return "stages that return lists get no tasks, because open instances fill half of the node's heap. Start the workers of later stages, cancel instances, or raise HADRON_HEAP";
+        }
         return problem == null && view != null && isHeld(view)
                 ? "events wait in the stream, because open instances fill their part of the node's heap."
                         + " Start workers, retry or cancel parked instances, or raise HADRON_HEAP"
@@ -103,17 +105,45 @@ final class StartPump {
                 && (view.head() < partition.log().committedEnd() || !view.undecided().isEmpty());
     }
 
-    void run() {
+    private boolean waitsForListRoom(PipelineView view) {
+        return partition.heap().listRoom() == 0 && view.hasListsDue();
+    }
+
+    /**
+     * Does the work of a turn. Returns the time at which the next wait ends, or {@link
+     * Long#MAX_VALUE}.
+     */
+    long run() {
         PipelineView view = writer.view.pipeline(id);
-        if (view == null || busy || !partition.isServing()) {
-            return;
+        if (view == null || !partition.isServing()) {
+            return Long.MAX_VALUE;
         }
+        if (!reader.isBusy() && !scout.isRereading()) {
+            pump(view);
+        }
+        if (view.isPaused()) {
+            return Long.MAX_VALUE;
+        }
+        if (view.waits().rereadFrom() >= 0) {
+            // One pass serves all instances that start below the head.
+            if (!reader.isBusy()
+                    && (scout.isRereading() || room(view) == 0 || decidedRange(view) == null)) {
+                scout.reread(view);
+            }
+        } else if (view.waits().listens() && room(view) == 0) {
+            scout.readAhead(view);
+        }
+        return limits.run(view);
+    }
+
+    private void pump(PipelineView view) {
         writer.step(new PipelineInput.ShortenHistory(id, view.historyWithin(part(HISTORY_SHARE))));
         if (view.graph().revision() != revision) {
             revision = view.graph().revision();
             triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();
             found.clear();
             unmatched.clear();
+            awaited.clear();
             to = from;
         }
         if (from == to && room(view) > 0) {
@@ -124,29 +154,44 @@ final class StartPump {
             start(room);
         }
         // Other partitions free heap without a notice to this one.
-        if (!awaitsHeap && view.room() > 0 && room(view) == 0) {
+        if (!awaitsHeap && ((view.room() > 0 && room(view) == 0) || waitsForListRoom(view))) {
             awaitsHeap = true;
             writer.later(HEAP_RETRY_MS, () -> awaitsHeap = false);
         }
     }
 
+    /** An awaited event follows the starts of all earlier instances. */
     private void start(int room) {
+        int left = room;
+        while (from < to && left > 0) {
+            if (!awaited.isEmpty() && awaited.element().event().offset() == from) {
+                writer.step(awaited.remove());
+            }
+            left -= start(left, awaited.isEmpty() ? to : awaited.element().event().offset());
+            writer.limit();
+        }
+        again();
+    }
+
+    /** Starts instances below an offset, and returns their number. */
+    private int start(int room, long limit) {
         List<InputEvent> events = new ArrayList<>();
         List<ByteBuffer> bytes = new ArrayList<>();
-        while (events.size() < room && !found.isEmpty()) {
+        while (events.size() < room
+                && !found.isEmpty()
+                && found.element().event().offset() < limit) {
             Events.Found next = found.remove();
             events.add(next.event());
             bytes.add(next.bytes());
         }
-        long end = found.isEmpty() ? to : found.element().event().offset();
+        long end = found.isEmpty() ? limit : Math.min(limit, found.element().event().offset());
         long passed = 0;
         for (; !unmatched.isEmpty() && unmatched.element() < end; unmatched.remove()) {
             passed++;
         }
         writer.step(new PipelineInput.RangeRead(id, from, end, events, bytes, passed));
         from = end;
-        writer.limit();
-        again();
+        return events.size();
     }
 
     /** Goes on in another turn, if there may be more to do. Other work of the shard comes first. */
@@ -161,15 +206,27 @@ final class StartPump {
         }
     }
 
-    private void read(PipelineView view) {
+    private Map.@Nullable Entry<Long, Long> decidedRange(PipelineView view) {
         for (Map.Entry<Long, Long> range : view.undecided().entrySet()) {
             if (partition.intents().undecidedAt(range.getKey()) == null) {
-                read(range.getKey(), range.getValue());
-                return;
+                return range;
             }
         }
+        return null;
+    }
+
+    private void read(PipelineView view) {
+        Map.Entry<Long, Long> range = decidedRange(view);
+        if (range != null) {
+            read(range.getKey(), range.getValue());
+        } else if (view.waits().rereadFrom() < 0) {
+            readHead(view);
+        }
+    }
+
+    private void readHead(PipelineView view) {
         long head = view.head();
-        boolean keyed = view.graph().spec().ordering() == Ordering.KEY;
+        boolean keyed = view.findsByKey() || view.graph().spec().ordering() == Ordering.KEY;
         long end =
                 Math.min(
                         partition.log().committedEnd(), partition.visible().headLimit(head, keyed));
@@ -187,88 +244,49 @@ final class StartPump {
     }
 
     private void read(long first, long end) {
-        busy = true;
-        boolean _ =
-                partition.read(
-                        first,
-                        partition.log().sizes().messageBytes() / READ_SHARE,
-                        result -> {
-                            busy = false;
-                            boolean _ = writer.change(() -> arrived(first, end, result));
-                            if (result instanceof ReadResult.Batches(List<StoredBatch> batches)) {
-                                batches.forEach(batch -> batch.payload().release());
-                            }
-                        });
-    }
-
-    private void arrived(long first, long end, ReadResult result) {
-        PipelineView view = writer.view.pipeline(id);
-        if (view == null || !partition.isServing()) {
-            return;
-        }
-        problem = null;
-        long floor =
-                result instanceof ReadResult.BelowLowMark below
-                        ? below.lowMark()
-                        : partition.intents().floor();
-        if (first < floor) {
-            long lostEnd = Math.min(floor, end);
-            LOG.warn(
-                    "retention deleted offsets {} to {} of {} before the pipeline {} had read them",
-                    first,
-                    lostEnd - 1,
-                    partition.place(),
-                    view.name());
-            pass(new PipelineInput.RangeLost(id, first, lostEnd));
-        } else if (result instanceof ReadResult.Batches(List<StoredBatch> batches)
-                && !batches.isEmpty()) {
-            scan(first, end, batches);
-        } else if (result instanceof ReadResult.Damaged bad) {
-            problem =
-                    partition.place()
-                            + " cannot be read at offset "
-                            + bad.offset()
-                            + ": "
-                            + bad.what();
-            pause(DAMAGE_RETRY_MS);
-        } else {
-            pause(RETRY_MS);
-        }
-    }
-
-    private void pause(long delayMs) {
-        busy = true;
-        writer.later(delayMs, () -> busy = false);
-    }
-
-    private void scan(long first, long end, List<StoredBatch> batches) {
-        from = first;
-        to = Math.min(end, batches.getLast().lastOffset() + 1);
         foundBytes = 0;
-        for (StoredBatch batch : batches) {
-            if (batch.baseOffset() < to
-                    && BatchRecords.count(batch) > 0
-                    && !partition.intents().isDropped(batch.baseOffset())) {
-                scan(BatchRecords.open(BatchRecords.view(batch), first, to));
-            }
-        }
+        reader.read(first, end);
     }
 
-    private void scan(BatchReader records) {
-        while (records.next()) {
-            RecordView record = records.record();
-            if (found.size() + unmatched.size() >= MOST_EVENTS
-                    || foundBytes >= Math.clamp(part(AHEAD_SHARE), 1, MOST_BYTES)) {
-                to = record.offset();
-                return;
-            }
-            if (matches(record)) {
-                found.add(Events.of(record));
-                foundBytes += found.getLast().bytes().remaining();
-            } else {
-                unmatched.add(record.offset());
-            }
+    @Override
+    public boolean take(RecordView record, PipelineView view) {
+        if (found.size() + unmatched.size() + awaited.size() >= MOST_EVENTS
+                || foundBytes >= Math.clamp(part(AHEAD_SHARE), 1, MOST_BYTES)) {
+            return false;
         }
+        boolean starts = matches(record);
+        String type = Events.awaitedType(record, view);
+        if (!starts && type == null) {
+            unmatched.add(record.offset());
+            return true;
+        }
+        Events.Found event = Events.of(record, view.findsByKey());
+        foundBytes += event.bytes().remaining();
+        if (starts) {
+            found.add(event);
+        }
+        // Below the head the scout delivers the awaited events, in their order.
+        if (type != null && record.offset() >= view.head()) {
+            awaited.add(new PipelineInput.EventRead(id, event.event(), type, event.bytes()));
+        }
+        return true;
+    }
+
+    @Override
+    public void covered(long first, long end) {
+        from = first;
+        to = end;
+    }
+
+    @Override
+    public void lost(long first, long end, PipelineView view) {
+        LOG.warn(
+                "retention deleted offsets {} to {} of {} before the pipeline {} had read them",
+                first,
+                end - 1,
+                partition.place(),
+                view.name());
+        pass(new PipelineInput.RangeLost(id, first, end));
     }
 
     private boolean matches(RecordView record) {

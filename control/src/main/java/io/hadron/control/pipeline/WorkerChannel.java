@@ -3,21 +3,15 @@ package io.hadron.control.pipeline;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
-import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.Blob;
-import io.hadron.core.pipeline.Graph;
 import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.pipeline.Retry;
 import io.hadron.core.pipeline.Task;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
-import io.hadron.proto.wire.OutputTarget;
 import io.hadron.proto.wire.StageOpened;
-import io.hadron.proto.wire.TaskHead;
 import io.hadron.proto.wire.TaskPush;
-import io.hadron.proto.wire.TaskShape;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,6 +28,7 @@ public final class WorkerChannel {
     private static final long RETRY_MS = 100;
 
     final Worker worker;
+    final boolean knowsLists;
     final Feed<StageOpened, TaskPush> feed;
 
     private final PipelineWriter writer;
@@ -42,7 +37,12 @@ public final class WorkerChannel {
     private boolean busy;
     private boolean closed;
 
-    WorkerChannel(Worker worker, Feed<StageOpened, TaskPush> feed, PipelineWriter writer) {
+    WorkerChannel(
+            Worker worker,
+            Feed<StageOpened, TaskPush> feed,
+            PipelineWriter writer,
+            boolean knowsLists) {
+        this.knowsLists = knowsLists;
         this.worker = worker;
         this.feed = feed;
         this.writer = writer;
@@ -123,7 +123,7 @@ public final class WorkerChannel {
         }
         if (!tasks.isEmpty()) {
             feed.push(
-                    header(tasks),
+                    new TaskPushes(worker, writer).header(tasks),
                     loaded.payloads().stream().<Payload>map(HeapPayload::new).toList());
         }
         busy = false;
@@ -144,52 +144,5 @@ public final class WorkerChannel {
         } else {
             writer.step(new PipelineInput.GiveBack(worker, task.token()));
         }
-    }
-
-    private TaskPush header(List<Task> tasks) {
-        TaskPush.Builder push = TaskPush.newBuilder();
-        List<Graph> graphs = new ArrayList<>(1);
-        PipelineView view = writer.view.pipeline(worker.pipeline());
-        for (Task task : tasks) {
-            if (!graphs.contains(task.graph())) {
-                graphs.add(task.graph());
-                push.addShapes(shape(task));
-            }
-            push.addTasks(
-                    TaskHead.newBuilder()
-                            .setToken(task.token())
-                            .setOffset(task.offset())
-                            .setRun(task.run())
-                            .setKeyId(view == null ? 0 : view.keyId(task.offset()))
-                            .setAttempt(task.attempt())
-                            .setConfirm(task.confirm() || worker.isPaused())
-                            .setShape(graphs.indexOf(task.graph())));
-        }
-        return push.build();
-    }
-
-    private TaskShape.Builder shape(Task task) {
-        StageSpec stage = task.spec();
-        TaskShape.Builder shape =
-                TaskShape.newBuilder()
-                        .setRevision(task.graph().revision())
-                        .setTimeoutMs(stage.timeout().toMillis());
-        for (StageSpec.Dependency needed : stage.dependencies()) {
-            StageSpec from = task.graph().stage(task.graph().spec().stageIndex(needed.stage()));
-            shape.addInputs(needed.toString())
-                    .addInputStreams(
-                            from.outputs().get(from.outputIndex(needed.output())).stream()
-                                    .toString());
-        }
-        for (StageSpec.Output output : stage.outputs()) {
-            shape.addOutputs(output.name())
-                    .addTargets(
-                            OutputTarget.newBuilder()
-                                    .setStream(output.stream().toString())
-                                    .setRetentionMs(
-                                            OutputTimes.retentionMs(
-                                                    writer.metadata().stream(output.stream()))));
-        }
-        return shape;
     }
 }

@@ -1,0 +1,160 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.proto.batch.RecordView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the input for awaited events alone, where the head cannot bring them. Without it, a
+ * pipeline that is full of waiting instances would never reach the events that end them. Shard
+ * thread only.
+ */
+final class EventScout implements InputReader.Receiver {
+    /** The rest between two passes is at least this long, and a multiple of the last pass. */
+    private static final long REST_MS = 1_000;
+
+    private static final int REST_FACTOR = 3;
+    private static final int MOST_EVENTS = 4_096;
+    private static final int MOST_BYTES = 1 << 20;
+
+    private final ObjectId id;
+    private final PipelineWriter writer;
+    private final InputReader reader;
+    private final List<PipelineInput.EventRead> found = new ArrayList<>();
+    private int foundBytes;
+
+    /** The instances below this offset have their events up to {@link #position}. */
+    private long below;
+
+    private long position;
+    private long beganMs;
+    private Pass pass = Pass.NONE;
+
+    private enum Pass {
+        NONE,
+        REREADING,
+        AHEAD,
+        /** The pass has reached the end, and follows new events. */
+        RESTING,
+        RESTED
+    }
+
+    EventScout(ObjectId id, PipelineWriter writer) {
+        this.id = id;
+        this.writer = writer;
+        this.reader = new InputReader(id, writer, this);
+    }
+
+    @Nullable String problem() {
+        return reader.problem();
+    }
+
+    /** Tells whether a pass below the head runs. No instance may start meanwhile. */
+    boolean isRereading() {
+        return pass == Pass.REREADING;
+    }
+
+    /** Returns the offset below which all instances have their events up to an end of the input. */
+    long servedBelow(long end, PipelineView view) {
+        if (view.waits().rereadFrom() >= 0) {
+            return 0;
+        }
+        return view.head() >= end ? Long.MAX_VALUE : position >= end ? below : 0;
+    }
+
+    /** Brings the events up to the head to the instances that have started below it. */
+    void reread(PipelineView view) {
+        if (reader.isBusy()) {
+            return;
+        }
+        if (pass != Pass.REREADING) {
+            begin(Pass.REREADING, view.waits().rereadFrom(), view);
+        }
+        if (position < view.head()) {
+            read(view.head());
+        } else {
+            pass = Pass.NONE;
+            writer.step(new PipelineInput.RereadDone(id));
+            writer.shard.execute(writer::queueFlush);
+        }
+    }
+
+    /**
+     * Reads beyond a head that cannot move. Instances that start during a pass need the next one.
+     */
+    void readAhead(PipelineView view) {
+        if (reader.isBusy()) {
+            return;
+        }
+        if (pass == Pass.NONE
+                || position <= view.head()
+                || (pass == Pass.RESTED && below < view.head())) {
+            begin(Pass.AHEAD, view.head(), view);
+        }
+        long end =
+                Math.min(
+                        writer.partition.log().committedEnd(),
+                        writer.partition.intents().decidedEnd(position));
+        if (position < end) {
+            read(end);
+        } else if (pass == Pass.AHEAD && position > view.head()) {
+            pass = Pass.RESTING;
+            writer.later(
+                    Math.max(REST_MS, REST_FACTOR * (writer.nowMs() - beganMs)),
+                    () -> pass = pass == Pass.RESTING ? Pass.RESTED : pass);
+        }
+    }
+
+    private void begin(Pass kind, long from, PipelineView view) {
+        pass = kind;
+        position = from;
+        below = view.head();
+        beganMs = writer.nowMs();
+    }
+
+    private void read(long end) {
+        long decided = Math.min(end, writer.partition.intents().decidedEnd(position));
+        if (position < decided) {
+            reader.read(position, decided);
+        }
+    }
+
+    @Override
+    public boolean take(RecordView record, PipelineView view) {
+        if (found.size() >= MOST_EVENTS || foundBytes >= MOST_BYTES) {
+            return false;
+        }
+        String type = Events.awaitedType(record, view);
+        if (type != null) {
+            Events.Found event = Events.of(record, true);
+            found.add(new PipelineInput.EventRead(id, event.event(), type, event.bytes()));
+            foundBytes += event.bytes().remaining();
+        }
+        return true;
+    }
+
+    @Override
+    public void covered(long first, long end) {
+        // Instances that have started below the head since must get their earlier events first.
+        if (isRereading()
+                || Objects.requireNonNull(writer.view.pipeline(id)).waits().rereadFrom() < 0) {
+            for (PipelineInput.EventRead event : found) {
+                writer.step(new PipelineInput.EventScouted(event, below));
+                writer.limit();
+            }
+            position = end;
+        }
+        found.clear();
+        foundBytes = 0;
+    }
+
+    @Override
+    public void lost(long first, long end, PipelineView view) {
+        position = end;
+    }
+}

@@ -1,0 +1,125 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.RecordView;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads ranges of the input for one pipeline, one at a time. Shard thread only. */
+final class InputReader {
+    private static final long RETRY_MS = 50;
+    private static final long DAMAGE_RETRY_MS = 5_000;
+
+    /** The share of a replication message that one read takes. */
+    private static final int READ_SHARE = 4;
+
+    /**
+     * Gets the result of a read. After a failure it gets nothing, and the reader is busy for a
+     * while.
+     */
+    interface Receiver {
+        /** Takes a visible record. Returns false to end the read before it. */
+        boolean take(RecordView record, PipelineView view);
+
+        /** All visible records of these offsets were taken. */
+        void covered(long first, long end);
+
+        /** Retention has deleted these offsets. */
+        void lost(long first, long end, PipelineView view);
+    }
+
+    private final ObjectId id;
+    private final PipelineWriter writer;
+    private final StreamController partition;
+    private final Receiver receiver;
+    private boolean busy;
+    private @Nullable String problem;
+
+    InputReader(ObjectId id, PipelineWriter writer, Receiver receiver) {
+        this.id = id;
+        this.writer = writer;
+        this.partition = writer.partition;
+        this.receiver = receiver;
+    }
+
+    boolean isBusy() {
+        return busy;
+    }
+
+    /** Returns why the input cannot be read, or null. */
+    @Nullable String problem() {
+        return problem;
+    }
+
+    void read(long first, long end) {
+        busy = true;
+        boolean _ =
+                partition.read(
+                        first,
+                        partition.log().sizes().messageBytes() / READ_SHARE,
+                        result -> {
+                            busy = false;
+                            boolean _ = writer.change(() -> arrived(first, end, result));
+                            if (result instanceof ReadResult.Batches(List<StoredBatch> batches)) {
+                                batches.forEach(batch -> batch.payload().release());
+                            }
+                        });
+    }
+
+    private void arrived(long first, long end, ReadResult result) {
+        PipelineView view = writer.view.pipeline(id);
+        if (view == null || !partition.isServing()) {
+            return;
+        }
+        problem = null;
+        long floor =
+                result instanceof ReadResult.BelowLowMark below
+                        ? below.lowMark()
+                        : partition.intents().floor();
+        if (first < floor) {
+            receiver.lost(first, Math.min(floor, end), view);
+        } else if (result instanceof ReadResult.Batches(List<StoredBatch> batches)
+                && !batches.isEmpty()) {
+            receiver.covered(first, scan(first, end, batches, view));
+        } else if (result instanceof ReadResult.Damaged bad) {
+            problem =
+                    partition.place()
+                            + " cannot be read at offset "
+                            + bad.offset()
+                            + ": "
+                            + bad.what();
+            pause(DAMAGE_RETRY_MS);
+        } else {
+            pause(RETRY_MS);
+        }
+    }
+
+    private void pause(long delayMs) {
+        busy = true;
+        writer.later(delayMs, () -> busy = false);
+    }
+
+    /** Returns the end of the offsets that the receiver has taken. */
+    private long scan(long first, long end, List<StoredBatch> batches, PipelineView view) {
+        long to = Math.min(end, batches.getLast().lastOffset() + 1);
+        for (StoredBatch batch : batches) {
+            if (batch.baseOffset() < to
+                    && BatchRecords.count(batch) > 0
+                    && !partition.intents().isDropped(batch.baseOffset())) {
+                BatchReader records = BatchRecords.open(BatchRecords.view(batch), first, to);
+                while (records.next()) {
+                    if (!receiver.take(records.record(), view)) {
+                        return records.record().offset();
+                    }
+                }
+            }
+        }
+        return to;
+    }
+}

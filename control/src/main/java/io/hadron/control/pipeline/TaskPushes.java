@@ -1,0 +1,116 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.session.Failures;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.Graph;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.Task;
+import io.hadron.core.pipeline.Worker;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.OutputTarget;
+import io.hadron.proto.wire.TaskHead;
+import io.hadron.proto.wire.TaskPush;
+import io.hadron.proto.wire.TaskShape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the headers with which tasks go to a worker. */
+record TaskPushes(Worker worker, PipelineWriter writer) {
+    TaskPush header(List<Task> tasks) {
+        TaskPush.Builder push = TaskPush.newBuilder();
+        List<Graph> graphs = new ArrayList<>(1);
+        PipelineView view = writer.view.pipeline(worker.pipeline());
+        for (Task task : tasks) {
+            if (!graphs.contains(task.graph())) {
+                graphs.add(task.graph());
+                push.addShapes(shape(task));
+            }
+            push.addTasks(
+                    head(task.detail())
+                            .setToken(task.token())
+                            .setOffset(task.offset())
+                            .setRun(task.run())
+                            .setKeyId(view == null ? 0 : view.keyId(task.offset()))
+                            .setAttempt(task.attempt())
+                            .setConfirm(task.confirm() || worker.isPaused())
+                            .setShape(graphs.indexOf(task.graph())));
+        }
+        return push.build();
+    }
+
+    private TaskShape.Builder shape(Task task) {
+        StageSpec stage = task.spec();
+        TaskShape.Builder shape =
+                TaskShape.newBuilder()
+                        .setRevision(task.graph().revision())
+                        .setTimeoutMs(stage.timeout().toMillis());
+        for (StageSpec.Dependency needed : stage.dependencies()) {
+            shape.addInputs(needed.toString()).addInputStreams(stream(task.graph(), needed));
+            if (task.detail() != null) {
+                shape.addInputLists(isList(task.graph(), needed));
+            }
+        }
+        StageSpec.Dependency each = stage.each();
+        if (each != null) {
+            shape.setEach(each.toString()).setEachStream(stream(task.graph(), each));
+        }
+        for (StageSpec.Output output : stage.outputs()) {
+            OutputTarget.Builder target =
+                    OutputTarget.newBuilder().setOptional(output.optional()).setMany(output.many());
+            QualifiedName stream = output.stream();
+            if (stream != null) {
+                target.setStream(stream.toString())
+                        .setRetentionMs(OutputTimes.retentionMs(writer.metadata().stream(stream)));
+            }
+            shape.addOutputs(output.name()).addTargets(target);
+        }
+        return shape;
+    }
+
+    private static TaskHead.Builder head(Task.@Nullable Detail detail) {
+        TaskHead.Builder head = TaskHead.newBuilder();
+        if (detail != null) {
+            head.addAllInputCounts(detail.counts()).setIndex(Math.max(0, detail.item()));
+            Task.Cause cause = detail.cause();
+            if (cause != null) {
+                head.getCauseBuilder().setStage(cause.stage()).setReason(cause.reason());
+            }
+        }
+        return head;
+    }
+
+    private static String stream(Graph graph, StageSpec.Dependency needed) {
+        StageSpec from = graph.stage(graph.spec().stageIndex(needed.stage()));
+        return Objects.toString(from.outputs().get(from.outputIndex(needed.output())).stream(), "");
+    }
+
+    private static boolean isList(Graph graph, StageSpec.Dependency needed) {
+        StageSpec from = graph.stage(graph.spec().stageIndex(needed.stage()));
+        return from.givesList(from.outputIndex(needed.output()));
+    }
+
+    /**
+     * Tells whether a client from before workflows would misread the tasks of a stage, or could not
+     * complete them.
+     */
+    static boolean needsLists(Graph graph, StageSpec stage) {
+        return stage.each() != null
+                || (!stage.onFailure().isEmpty() && stage.dependencies().size() > 1)
+                || stage.outputs().stream().anyMatch(StageSpec.Output::many)
+                || stage.dependencies().stream().anyMatch(needed -> isList(graph, needed));
+    }
+
+    static Failure tooOld(StageSpec stage) {
+        return Failures.builder(
+                        ErrorCode.INVALID_REQUEST,
+                        "the stage "
+                                + stage.name()
+                                + " has lists or absent inputs, which this client does not know")
+                .setAdvice("Update the worker's client.")
+                .build();
+    }
+}

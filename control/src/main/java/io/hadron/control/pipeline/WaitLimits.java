@@ -1,0 +1,59 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.WaitsView;
+
+/**
+ * Ends the waits of one pipeline whose time is over, once the events from before that time are
+ * read. Shard thread only.
+ */
+final class WaitLimits {
+    private static final int INSTANCES_PER_TURN = 1_000;
+    private static final long NONE = -1;
+
+    private final ObjectId id;
+    private final PipelineWriter writer;
+    private final EventScout scout;
+
+    /** A wall time at which waits were due, and the end that the input had then. */
+    private long dueMs = NONE;
+
+    private long end;
+
+    WaitLimits(ObjectId id, PipelineWriter writer, EventScout scout) {
+        this.id = id;
+        this.writer = writer;
+        this.scout = scout;
+    }
+
+    /**
+     * Returns the time for the next call, or {@link Long#MAX_VALUE} if only a read or a change
+     * brings work.
+     */
+    long run(PipelineView view) {
+        WaitsView waits = view.waits();
+        if (waits.nextEndMs() == Long.MAX_VALUE) {
+            return Long.MAX_VALUE;
+        }
+        long wallMs = writer.services.clock().wallMs();
+        if (waits.nextEndMs() > wallMs) {
+            dueMs = NONE;
+            // A publisher may delay an event up to the largest number.
+            return writer.nowMs()
+                    + Math.min(waits.nextEndMs() - wallMs, StageSpec.Await.LONGEST.toMillis());
+        }
+        if (waits.nextEndMs() > dueMs || dueMs > wallMs) {
+            dueMs = wallMs;
+            end = writer.partition.log().committedEnd();
+        }
+        long below = waits.listens() ? scout.servedBelow(end, view) : Long.MAX_VALUE;
+        if (waits.isDue(dueMs, below)) {
+            writer.step(new PipelineInput.EndWaits(id, dueMs, below, INSTANCES_PER_TURN));
+            writer.shard.execute(writer::queueFlush);
+        }
+        return Long.MAX_VALUE;
+    }
+}
