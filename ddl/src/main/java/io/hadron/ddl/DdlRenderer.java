@@ -20,6 +20,7 @@ import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StageSpec;
@@ -98,6 +99,7 @@ public final class DdlRenderer {
             }
             case RoleInfo role -> document.put("spec", RoleFields.write(role.spec()));
             case IssuerInfo issuer -> document.put("spec", IssuerFields.write(issuer.spec()));
+            case ScheduleInfo info -> document.put("spec", ScheduleFields.write(info.spec()));
             case LinkInfo link -> document.put("spec", MirrorFields.write(link.spec()));
             case StreamInfo stream -> document.put("spec", spec(stream.spec()));
             case GroupInfo group -> document.put("spec", spec(group.spec()));

@@ -6,6 +6,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
+import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
@@ -242,6 +243,10 @@ final class DocumentReader {
                                             ref.qualified(), labels, pipeline, origin));
             case ROLE ->
                     Optional.of(new DesiredRole(ref.name(), labels, RoleFields.read(spec), origin));
+            case SCHEDULE ->
+                    ScheduleFields.read(spec)
+                            .map(times ->
+                                    new DesiredSchedule(ref.qualified(), labels, times, origin));
             case LINK ->
                     MirrorFields.readLink(spec)
                             .map(link -> new DesiredLink(ref.name(), labels, link, origin));

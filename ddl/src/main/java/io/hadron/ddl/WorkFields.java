@@ -37,7 +37,7 @@ final class WorkFields {
             case JOB -> read.job();
             case ACCOUNT -> read.account();
             case PLUGIN -> read.plugin();
-            case NAMESPACE, STREAM, GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER, LINK ->
+            case NAMESPACE, STREAM, GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER, LINK, SCHEDULE ->
                     throw new IllegalArgumentException("not a kind of workers: " + kind);
         }
         if (kind != Kind.ACCOUNT) {

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
+import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
@@ -30,6 +31,7 @@ import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
@@ -87,6 +89,8 @@ class DdlRendererTest {
     private static DesiredObject desired(SchemaObject object) {
         Labels labels = object.meta().labels();
         return switch (object) {
+            case ScheduleInfo info ->
+                    new DesiredSchedule(info.name(), labels, info.spec(), Origin.NONE);
             case LinkInfo link ->
                     new DesiredLink(link.name(), link.meta().labels(), link.spec(), Origin.NONE);
             case SchemaObject.PipelineInfo pipeline ->

@@ -28,6 +28,7 @@ public final class Partitions {
     private final Map<Long, ConsumerController> consumersByGroup = new ConcurrentHashMap<>();
     private final Map<Long, ConsumerController> consumersByPartition = new ConcurrentHashMap<>();
     private final Map<Long, TransactionController> transactions = new ConcurrentHashMap<>();
+    private final LedSchedules schedules = new LedSchedules();
     private volatile boolean diskFull;
 
     /** The default limits of a partition, with the node's maximum batch size. */
@@ -123,6 +124,11 @@ public final class Partitions {
     /** Tells the controllers that wait for a time of the system's clock that it has jumped. */
     public void clockJumped() {
         consumersByGroup.values().forEach(ConsumerController::clockJumped);
+        schedules.clockJumped();
+    }
+
+    public LedSchedules schedules() {
+        return schedules;
     }
 
     /** The logs of all open control groups. */

@@ -8,8 +8,10 @@ import io.hadron.control.log.MalformedMessageException;
 import io.hadron.control.log.PeerPayload;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.node.ReplicaLifecycle.Told;
+import io.hadron.control.schedule.ScheduleDriver;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
 import io.hadron.core.cluster.MetadataEvent;
@@ -30,6 +32,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,7 @@ public final class ReplicaDirector implements ControllerListener {
     private final NodeId self;
     private final List<? extends Shard> shards;
     private final Partitions partitions;
+    private final StreamClock clock;
     private final ReplicaPurges purges;
     private final ReplicaLifecycle replicas;
     private final Map<Long, Shard> places = new ConcurrentHashMap<>();
@@ -66,6 +70,7 @@ public final class ReplicaDirector implements ControllerListener {
         this.self = self;
         this.shards = shards;
         this.partitions = partitions;
+        this.clock = streamServices.clock();
         this.purges = new ReplicaPurges(self, sender, timer);
         this.replicas =
                 new ReplicaLifecycle(
@@ -111,6 +116,7 @@ public final class ReplicaDirector implements ControllerListener {
         left(state, left);
         state.streams().forEach(this::streamChanged);
         partitions.all().forEach(this::configureGroups);
+        directSchedules(state);
         registered = true;
     }
 
@@ -142,6 +148,7 @@ public final class ReplicaDirector implements ControllerListener {
                     purge(deleted.tombstone());
                 }
                 case MetadataEvent.StreamCreated _,
+                        MetadataEvent.ScheduleChanged _,
                         MetadataEvent.NodeChanged _,
                         MetadataEvent.NodeRemoved _,
                         MetadataEvent.LevelReached _,
@@ -153,6 +160,25 @@ public final class ReplicaDirector implements ControllerListener {
             }
         }
         regrouped.forEach(this::configureGroups);
+        if (events.stream().anyMatch(ReplicaDirector::concernsSchedules)) {
+            directSchedules(state);
+        }
+    }
+
+    private static boolean concernsSchedules(MetadataEvent event) {
+        return event instanceof MetadataEvent.ScheduleChanged
+                || event instanceof MetadataEvent.TermStarted;
+    }
+
+    private void directSchedules(MetadataView state) {
+        partitions.schedules().reconcile(state, self, this::scheduleDriver);
+    }
+
+    private ScheduleDriver scheduleDriver(ControlGroup group) {
+        return new ScheduleDriver(
+                shardOf(group.stream(), group.partition()),
+                clock,
+                () -> Optional.ofNullable(partitions.partition(group.id().value())));
     }
 
     private void designated(MetadataView state, Collection<ControlGroup> groups) {
@@ -327,6 +353,7 @@ public final class ReplicaDirector implements ControllerListener {
 
     /** Closes all groups, because the node is stopping. */
     public void close() {
+        partitions.schedules().close();
         for (StreamController partition : List.copyOf(partitions.all())) {
             long group = partition.log().group();
             partition.shard().execute(() -> replicas.close(group, StopReason.SHUTDOWN));

@@ -1,6 +1,7 @@
 package io.hadron.control.stream;
 
 import java.time.InstantSource;
+import java.util.OptionalLong;
 
 /**
  * The clock for partitions. {@link #millis} never jumps, and measures durations. {@link #wallMs}
@@ -23,6 +24,14 @@ public interface StreamClock extends InstantSource {
     /** The system's clock, in milliseconds since 1970. */
     default long wallMs() {
         return millis() + wallAheadMs();
+    }
+
+    /**
+     * The system's clock, corrected if most nodes disagree with it. Empty after a jump, until
+     * another node has told its time.
+     */
+    default OptionalLong agreedMs() {
+        return OptionalLong.of(wallMs());
     }
 
     /** A clock that is assumed to be correct. */

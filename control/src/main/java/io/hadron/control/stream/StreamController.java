@@ -11,6 +11,7 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.core.partition.PartitionMachine;
+import io.hadron.core.partition.ProducerRecord;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.peer.TransactionMessage;
@@ -350,6 +351,11 @@ public final class StreamController implements LogListener {
 
     PartitionTables tables() {
         return tables;
+    }
+
+    /** See {@link PartitionMachine#producer}. */
+    public @Nullable ProducerRecord producer(long producerId) {
+        return machine.producer(producerId);
     }
 
     public StreamSpec spec() {

@@ -57,6 +57,9 @@ public sealed interface MetadataEvent {
     /** A pipeline was created, changed or deleted. */
     record PipelineChanged(SchemaObject.PipelineInfo pipeline) implements MetadataEvent {}
 
+    /** A schedule was created, changed or deleted. */
+    record ScheduleChanged(SchemaObject.ScheduleInfo schedule) implements MetadataEvent {}
+
     /** Control groups that began a term, with their new state. */
     record TermStarted(List<ControlGroup> groups) implements MetadataEvent {
         public TermStarted {

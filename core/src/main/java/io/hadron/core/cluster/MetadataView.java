@@ -18,6 +18,7 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
@@ -90,6 +91,8 @@ public interface MetadataView {
     @Nullable LinkInfo link(String name);
 
     Collection<LinkInfo> links();
+
+    Collection<ScheduleInfo> schedules();
 
     /** Roles, issuers, credentials, and the security modes of the nodes. */
     AccessView access();

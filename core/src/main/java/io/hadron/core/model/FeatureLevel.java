@@ -35,7 +35,9 @@ import java.util.List;
  *     2, replication messages 13 and from 64 on, control batches 107 and 108, consumer entry 23,
  *     pipeline entry 16 and snapshots of version 3</td></tr>
  * <tr><td>12</td><td>workflows: specifications of pipelines of version 2, pipeline entries from 17
- *     on, orders 3 to 5, snapshots of version 4; schedules</td></tr>
+ *     on, orders 3 to 5, snapshots of version 4</td></tr>
+ * <tr><td>12</td><td>schedules: their objects in the metadata (kind 14), their producer ids, the
+ *     call SCHEDULE_NODE between nodes</td></tr>
  * </table>
  */
 public final class FeatureLevel {

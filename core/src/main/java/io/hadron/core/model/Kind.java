@@ -18,7 +18,8 @@ public enum Kind {
     JOB("Job", true),
     ACCOUNT("Account", true),
     PLUGIN("Plugin", true),
-    LINK("Link", true);
+    LINK("Link", true),
+    SCHEDULE("Schedule", true);
 
     private final String text;
     private final boolean available;
@@ -52,7 +53,17 @@ public enum Kind {
     public boolean isAccess() {
         return switch (this) {
             case USER, TOKEN, ROLE, ISSUER -> true;
-            case NAMESPACE, STREAM, GROUP, PIPELINE, CONNECTOR, JOB, ACCOUNT, PLUGIN, LINK -> false;
+            case NAMESPACE,
+                    STREAM,
+                    GROUP,
+                    PIPELINE,
+                    CONNECTOR,
+                    JOB,
+                    ACCOUNT,
+                    PLUGIN,
+                    LINK,
+                    SCHEDULE ->
+                    false;
         };
     }
 

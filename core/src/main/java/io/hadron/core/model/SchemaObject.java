@@ -1,5 +1,7 @@
 package io.hadron.core.model;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An object that DDL can create, change and delete. */
@@ -114,6 +116,59 @@ public sealed interface SchemaObject {
         @Override
         public ObjectRef ref() {
             return ObjectRef.of(Kind.LINK, name);
+        }
+    }
+
+    /**
+     * A schedule.
+     *
+     * @param partitions of the stream when the schedule was created, so that its partition is fixed
+     * @param periods the latest timings, oldest first. A time that was due before a change stays
+     *     due
+     */
+    record ScheduleInfo(
+            ObjectMeta meta,
+            QualifiedName name,
+            ObjectId streamId,
+            int partitions,
+            ScheduleSpec spec,
+            List<ScheduleSpec.Period> periods)
+            implements SchemaObject {
+        private static final int MAX_PERIODS = 8;
+
+        public ScheduleInfo {
+            Range.check("partitions", partitions, 1, Integer.MAX_VALUE);
+            Range.check("periods", periods.size(), 1, MAX_PERIODS);
+            periods = List.copyOf(periods);
+        }
+
+        public static ScheduleInfo created(
+                ObjectMeta meta, QualifiedName name, StreamInfo stream, ScheduleSpec spec) {
+            return new ScheduleInfo(
+                    meta,
+                    name,
+                    stream.id(),
+                    stream.spec().partitions(),
+                    spec,
+                    List.of(spec.since(meta.createdMs())));
+        }
+
+        public ScheduleInfo changed(ObjectMeta nextMeta, ScheduleSpec next) {
+            List<ScheduleSpec.Period> all = new ArrayList<>(periods);
+            if (!next.cron().equals(spec.cron()) || !next.zone().equals(spec.zone())) {
+                // The clock may have been set back since the last change.
+                all.removeIf(period -> period.sinceMs() >= nextMeta.changedMs());
+                all.add(next.since(nextMeta.changedMs()));
+            }
+            if (all.size() > MAX_PERIODS) {
+                all.removeFirst();
+            }
+            return new ScheduleInfo(nextMeta, name, streamId, partitions, next, all);
+        }
+
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.SCHEDULE, name);
         }
     }
 }

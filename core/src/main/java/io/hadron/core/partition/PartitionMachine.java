@@ -6,6 +6,7 @@ import io.hadron.core.partition.AppendOutcome.Duplicate;
 import io.hadron.core.partition.AppendOutcome.NotAppended;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of one replica of a stream partition. Every replica tracks the partition's
@@ -333,5 +334,10 @@ public final class PartitionMachine {
     /** Returns the current producer table, least recently active producer first. */
     public List<ProducerRecord> producers() {
         return producers.snapshot();
+    }
+
+    /** Returns the state of a producer, or null. On a leader it includes uncommitted batches. */
+    public @Nullable ProducerRecord producer(long producerId) {
+        return producers.get(producerId);
     }
 }

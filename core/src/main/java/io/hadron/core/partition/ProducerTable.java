@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A producer is forgotten after a long idle time. When the table is full, a new producer
  * replaces the one that has been idle longest, but never one that may still retry a batch.
- * Producers with bit 62 of their id set are internal: the broker uses them to write dead letters.
- * They are few, may retry at any time, and are never forgotten.
+ * Producers with bit 62 of their id set are internal: the broker uses them to write dead letters,
+ * outputs and the events of schedules. They are few, may retry at any time, and are never
+ * forgotten.
  */
 final class ProducerTable {
 
@@ -276,6 +277,10 @@ final class ProducerTable {
     /** Tells whether a client's producer is not in the table. */
     boolean isNew(long producerId) {
         return !isInternal(producerId) && !producers.containsKey(producerId);
+    }
+
+    @Nullable ProducerRecord get(long producerId) {
+        return producers.get(producerId);
     }
 
     long heapBytes() {

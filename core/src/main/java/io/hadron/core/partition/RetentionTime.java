@@ -142,7 +142,8 @@ public final class RetentionTime {
         return others.isEmpty() ? 0 : nowMs - clocks()[others.size() / 2];
     }
 
-    private boolean isUnsure() {
+    /** Whether this clock has jumped, and the other clocks are being queried. */
+    public boolean isUnsure() {
         return others.isEmpty() && steadyMs < unsureUntilMs;
     }
 

@@ -30,6 +30,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
+import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
@@ -268,6 +269,7 @@ public final class CommandCodec {
             case DesiredWork work -> out.setWork(ValueCodec.encode(work.spec()));
             case DesiredRole role -> out.setRole(AccessSpecCodec.encode(role.spec()));
             case DesiredIssuer issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
+            case DesiredSchedule schedule -> out.setSchedule(ScheduleCodec.encode(schedule.spec()));
             case DesiredLink link -> out.setLink(MirrorCodec.encode(link.spec()));
             case DesiredStream stream -> out.setStream(SpecCodec.encode(stream.wish()));
             case DesiredObject.DesiredPipeline pipeline ->
@@ -313,6 +315,12 @@ public final class CommandCodec {
             case ISSUER ->
                     new DesiredIssuer(
                             ref.name(), labels, AccessSpecCodec.decode(object.getIssuer()), origin);
+            case SCHEDULE ->
+                    new DesiredSchedule(
+                            ref.qualified(),
+                            labels,
+                            ScheduleCodec.decode(object.getSchedule()),
+                            origin);
             case LINK ->
                     new DesiredLink(
                             ref.name(), labels, MirrorCodec.decode(object.getLink()), origin);

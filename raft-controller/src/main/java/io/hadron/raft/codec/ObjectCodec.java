@@ -13,6 +13,7 @@ import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StreamSpec;
@@ -52,6 +53,9 @@ final class ObjectCodec {
                     out.setCopy(MirrorCodec.encode(stream.copy()));
                 }
             }
+            case ScheduleInfo schedule ->
+                    out.setSchedule(ScheduleCodec.encode(schedule))
+                            .setStreamId(schedule.streamId().value());
             case LinkInfo link -> out.setLink(MirrorCodec.encode(link.spec()));
             case GroupInfo group ->
                     out.setGroup(SpecCodec.encode(group.spec()))
@@ -105,6 +109,7 @@ final class ObjectCodec {
             case ROLE -> new RoleInfo(meta, ref.name(), AccessSpecCodec.decode(object.getRole()));
             case ISSUER ->
                     new IssuerInfo(meta, ref.name(), AccessSpecCodec.decode(object.getIssuer()));
+            case SCHEDULE -> ScheduleCodec.decode(meta, ref.qualified(), object);
             case LINK -> new LinkInfo(meta, ref.name(), MirrorCodec.decode(object.getLink()));
             case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
         };

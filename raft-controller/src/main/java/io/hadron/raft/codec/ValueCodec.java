@@ -49,6 +49,7 @@ final class ValueCodec {
                     case ROLE -> CrcKind.CRC_ROLE;
                     case ISSUER -> CrcKind.CRC_ISSUER;
                     case LINK -> CrcKind.CRC_LINK;
+                    case SCHEDULE -> CrcKind.CRC_SCHEDULE;
                     case USER -> CrcKind.CRC_USER;
                     case TOKEN -> CrcKind.CRC_TOKEN;
                     case CONNECTOR -> CrcKind.CRC_CONNECTOR;
@@ -73,6 +74,7 @@ final class ValueCodec {
                     case CRC_ROLE -> Kind.ROLE;
                     case CRC_ISSUER -> Kind.ISSUER;
                     case CRC_LINK -> Kind.LINK;
+                    case CRC_SCHEDULE -> Kind.SCHEDULE;
                     case CRC_USER -> Kind.USER;
                     case CRC_TOKEN -> Kind.TOKEN;
                     case CRC_CONNECTOR -> Kind.CONNECTOR;

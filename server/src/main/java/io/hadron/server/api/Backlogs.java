@@ -120,6 +120,7 @@ record Backlogs(
                     SchemaObject.RoleInfo _,
                     SchemaObject.WorkInfo _,
                     SchemaObject.IssuerInfo _,
+                    SchemaObject.ScheduleInfo _,
                     SchemaObject.LinkInfo _ ->
                     object.id();
         };

@@ -236,6 +236,7 @@ final class SchemaAnswers {
         view.groups().stream().filter(group -> isListed(group.name(), request)).forEach(all::add);
         all.addAll(view.pipelines());
         all.addAll(view.work());
+        all.addAll(view.schedules());
         List<String> kinds = List.of(request.getKind().split(",", Kind.values().length));
         // Only on request: released programs expect every other kind to have a namespace.
         if (!request.getKind().isEmpty()) {
@@ -284,6 +285,7 @@ final class SchemaAnswers {
             case SchemaObject.NamespaceInfo _,
                     SchemaObject.RoleInfo _,
                     SchemaObject.IssuerInfo _,
+                    SchemaObject.ScheduleInfo _,
                     SchemaObject.LinkInfo _,
                     SchemaObject.WorkInfo _,
                     SchemaObject.PipelineInfo _ -> {}

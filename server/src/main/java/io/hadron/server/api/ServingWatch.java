@@ -80,6 +80,7 @@ public final class ServingWatch {
             case SchemaObject.NamespaceInfo _,
                     SchemaObject.RoleInfo _,
                     SchemaObject.IssuerInfo _,
+                    SchemaObject.ScheduleInfo _,
                     SchemaObject.LinkInfo _ ->
                     true;
             case SchemaObject.StreamInfo stream ->

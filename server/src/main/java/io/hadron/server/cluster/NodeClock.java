@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,6 +43,9 @@ public final class NodeClock implements StreamClock {
 
     /** Difference from the other nodes' clocks above which the log warns. */
     private static final long APART_MS = 5 * 60_000;
+
+    /** Smaller differences from the other clocks may be delays of their messages. */
+    private static final long AGREED_MS = 2_000;
 
     private final Path file;
     private final LongSupplier wallMs;
@@ -221,6 +225,15 @@ public final class NodeClock implements StreamClock {
     public synchronized long keptFrom(long retentionMs) {
         look();
         return time.keptFrom(retentionMs);
+    }
+
+    @Override
+    public synchronized OptionalLong agreedMs() {
+        long now = look();
+        long ahead = time.aheadMs();
+        return time.isUnsure()
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.abs(ahead) < AGREED_MS ? now : now - ahead);
     }
 
     /** The latest time on the clocks of this node and the others. */

@@ -14,6 +14,7 @@ import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.WorkSpec;
@@ -99,6 +100,19 @@ public sealed interface DesiredObject {
         @Override
         public DesiredPipeline withOrigin(Origin other) {
             return new DesiredPipeline(name, labels, spec, other);
+        }
+    }
+
+    record DesiredSchedule(QualifiedName name, Labels labels, ScheduleSpec spec, Origin origin)
+            implements DesiredObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.SCHEDULE, name);
+        }
+
+        @Override
+        public DesiredSchedule withOrigin(Origin other) {
+            return new DesiredSchedule(name, labels, spec, other);
         }
     }
 

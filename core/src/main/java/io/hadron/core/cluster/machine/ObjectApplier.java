@@ -21,6 +21,7 @@ import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
@@ -28,6 +29,7 @@ import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StreamSpec;
@@ -109,6 +111,7 @@ final class ObjectApplier {
                     createStream(new StreamInfo(meta, ref.qualified(), spec));
             case Target.GroupTarget(Labels labels, GroupSpec spec) -> createGroup(ref, meta, spec);
             case Target.PipelineTarget wanted -> createPipeline(ref, meta, wanted.spec());
+            case Target.ScheduleTarget wanted -> createSchedule(ref, meta, wanted.spec());
             case Target.WorkTarget wanted -> {
                 WorkInfo work = new WorkInfo(meta, ref.qualified(), wanted.spec());
                 editor.put(work);
@@ -194,6 +197,15 @@ final class ObjectApplier {
         return pipeline;
     }
 
+    private ScheduleInfo createSchedule(ObjectRef ref, ObjectMeta meta, ScheduleSpec spec) {
+        var stream =
+                (StreamInfo) existing(ObjectRef.stream(ref.qualified().sibling(spec.stream())));
+        ScheduleInfo schedule = ScheduleInfo.created(meta, ref.qualified(), stream, spec);
+        editor.put(schedule);
+        editor.emit(new MetadataEvent.ScheduleChanged(schedule));
+        return schedule;
+    }
+
     private SchemaObject change(SchemaObject now, Target target) {
         Managed owner =
                 Owned.isOwned(now.ref().name()) ? null : Ownership.next(now.meta(), true, options);
@@ -206,6 +218,7 @@ final class ObjectApplier {
             case StreamInfo stream -> editor.emit(new MetadataEvent.StreamChanged(stream));
             case GroupInfo group -> editor.emit(new MetadataEvent.GroupChanged(group));
             case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+            case ScheduleInfo schedule -> editor.emit(new MetadataEvent.ScheduleChanged(schedule));
             case WorkInfo work -> {
                 removeOwned((WorkInfo) now, OwnedObjects.refs(work));
                 upsertOwned(work);
@@ -261,8 +274,11 @@ final class ObjectApplier {
                     new IssuerInfo(meta, issuer.name(), to.spec());
             case LinkInfo link when target instanceof Target.LinkTarget to ->
                     new LinkInfo(meta, link.name(), to.spec());
+            case ScheduleInfo schedule when target instanceof Target.ScheduleTarget to ->
+                    schedule.changed(meta, to.spec());
             case NamespaceInfo _,
                     LinkInfo _,
+                    ScheduleInfo _,
                     StreamInfo _,
                     GroupInfo _,
                     PipelineInfo _,
@@ -288,6 +304,7 @@ final class ObjectApplier {
                     case RoleInfo role -> new RoleInfo(meta, role.name(), role.spec());
                     case IssuerInfo issuer -> new IssuerInfo(meta, issuer.name(), issuer.spec());
                     case StreamInfo stream -> stream.changed(meta, stream.spec());
+                    case ScheduleInfo schedule -> schedule.changed(meta, schedule.spec());
                     case LinkInfo link -> new LinkInfo(meta, link.name(), link.spec());
                     case PipelineInfo pipeline ->
                             new PipelineInfo(
@@ -316,6 +333,7 @@ final class ObjectApplier {
             case RoleInfo _ -> editor.rightsChanged();
             case IssuerInfo issuer -> AccessEdits.endSessions(editor, issuer.id().value());
             case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+            case ScheduleInfo schedule -> editor.emit(new MetadataEvent.ScheduleChanged(schedule));
         }
     }
 

@@ -92,7 +92,10 @@ public final class Consequences {
 
     private void removal(PlannedChange change, SchemaObject now) {
         switch (now) {
-            case SchemaObject.NamespaceInfo _, RoleInfo _, SchemaObject.LinkInfo _ -> {}
+            case SchemaObject.NamespaceInfo _,
+                    RoleInfo _,
+                    SchemaObject.ScheduleInfo _,
+                    SchemaObject.LinkInfo _ -> {}
             case WorkInfo work -> {
                 if (change.target() instanceof Target.WorkTarget next
                         && !next.spec().equals(work.spec().with("reset", next.spec().reset()))) {

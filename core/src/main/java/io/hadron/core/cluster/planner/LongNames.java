@@ -55,6 +55,8 @@ public final class LongNames {
                                     pipeline.spec().targets(pipeline.name()).stream()
                                             .map(QualifiedName::name))
                             .map(ObjectName::value);
+            case DesiredObject.DesiredSchedule schedule ->
+                    Stream.of(schedule.spec().stream().value());
             case DesiredObject.DesiredWork work ->
                     Stream.concat(
                             Stream.ofNullable(work.spec().reads()),

@@ -63,6 +63,11 @@ final class MirrorRelations {
                                 QualifiedName.of(change.ref().namespace(), output));
                     }
                 }
+                case Target.ScheduleTarget schedule ->
+                        checkOutput(
+                                change,
+                                "stream",
+                                change.ref().qualified().sibling(schedule.spec().stream()));
                 case Target.LinkTarget _,
                         Target.NamespaceTarget _,
                         Target.RoleTarget _,

@@ -10,6 +10,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
+import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
@@ -35,6 +36,7 @@ import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StreamSpec;
@@ -79,6 +81,10 @@ final class ObjectPlanner {
                     case DesiredPipeline pipeline -> pipelineTarget(pipeline);
                     case DesiredWork work -> workTarget(work, (WorkInfo) now);
                     case DesiredLink link -> new Target.LinkTarget(link.labels(), link.spec());
+                    case DesiredSchedule schedule -> {
+                        requireLevel(wish, "kind", "a schedule", FeatureLevel.WORKFLOWS);
+                        yield new Target.ScheduleTarget(schedule.labels(), schedule.spec());
+                    }
                     case DesiredRole role -> {
                         requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
                         role.spec()
@@ -180,6 +186,8 @@ final class ObjectPlanner {
             case Target.GroupTarget wanted ->
                     !((GroupInfo) now).spec().stream().equals(wanted.spec().stream())
                             || (wanted.spec().mirror() && !((GroupInfo) now).spec().mirror());
+            case Target.ScheduleTarget wanted ->
+                    !((ScheduleInfo) now).spec().stream().equals(wanted.spec().stream());
             case Target.PipelineTarget wanted ->
                     !((PipelineInfo) now).spec().input().equals(wanted.spec().input());
         };
@@ -363,7 +371,7 @@ final class ObjectPlanner {
 
     private static List<String> lossOfDeletion(SchemaObject now) {
         return switch (now) {
-            case NamespaceInfo _, RoleInfo _, IssuerInfo _, LinkInfo _ -> List.of();
+            case NamespaceInfo _, RoleInfo _, IssuerInfo _, LinkInfo _, ScheduleInfo _ -> List.of();
             case StreamInfo stream -> List.of("all records of the stream are lost");
             case GroupInfo group ->
                     List.of("the group's progress on " + group.spec().stream() + " is lost");

@@ -63,6 +63,7 @@ final class Relations {
         new AccessRelations(state, planned, this::exists, problems).check();
         new WorkRelations(state, planned, this::exists, problems).check();
         new MirrorRelations(state, planned, this::exists, problems).check();
+        new ScheduleRelations(state, planned, this::exists, problems).check();
         new CompactedLetters(state, planned, problems).check();
         new WorkLimits(state, problems).check(planned.values());
         problems.addAll(new PartitionQuotas(state, planned.values()).problems());
@@ -167,7 +168,8 @@ final class Relations {
                     JOB,
                     ACCOUNT,
                     PLUGIN,
-                    LINK -> {}
+                    LINK,
+                    SCHEDULE -> {}
         }
     }
 
@@ -195,6 +197,7 @@ final class Relations {
             state.streams().forEach(stream -> noteLeft(left, stream.ref()));
             state.groups().forEach(group -> noteLeft(left, group.ref()));
             state.pipelines().forEach(pipeline -> noteLeft(left, pipeline.ref()));
+            state.schedules().forEach(schedule -> noteLeft(left, schedule.ref()));
             state.work().forEach(work -> noteLeft(left, work.ref()));
             leftInNamespace = left;
         }

@@ -14,6 +14,7 @@ import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QuotedText;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
@@ -41,6 +42,7 @@ final class SpecFields {
             case Target.WorkTarget(Labels labels, WorkSpec spec) -> work(labels, spec);
             case Target.RoleTarget(Labels labels, RoleSpec spec) -> role(labels, spec);
             case Target.IssuerTarget(Labels labels, IssuerSpec spec) -> issuer(labels, spec);
+            case Target.ScheduleTarget(Labels labels, ScheduleSpec spec) -> schedule(labels, spec);
             case Target.LinkTarget(Labels labels, LinkSpec spec) -> link(labels, spec);
         };
     }
@@ -61,6 +63,7 @@ final class SpecFields {
             case SchemaObject.WorkInfo work -> new Target.WorkTarget(labels, work.spec());
             case SchemaObject.RoleInfo role -> new Target.RoleTarget(labels, role.spec());
             case SchemaObject.IssuerInfo issuer -> new Target.IssuerTarget(labels, issuer.spec());
+            case SchemaObject.ScheduleInfo info -> new Target.ScheduleTarget(labels, info.spec());
             case SchemaObject.LinkInfo link -> new Target.LinkTarget(labels, link.spec());
         };
     }
@@ -130,6 +133,15 @@ final class SpecFields {
                 putIfSet(fields, "spec.mirror.kafkaGroups", source.kafkaGroups() ? "true" : null);
             }
         }
+        return fields;
+    }
+
+    private static Map<String, String> schedule(Labels labels, ScheduleSpec spec) {
+        Map<String, String> fields = labels(labels);
+        fields.put("spec.cron", spec.cron().text());
+        fields.put("spec.zone", spec.zone());
+        fields.put("spec.stream", spec.stream().value());
+        fields.put("spec.type", spec.type());
         return fields;
     }
 

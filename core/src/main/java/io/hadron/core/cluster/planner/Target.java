@@ -6,6 +6,7 @@ import io.hadron.core.model.Labels;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
 import org.jspecify.annotations.Nullable;
@@ -29,4 +30,6 @@ public sealed interface Target {
     record IssuerTarget(Labels labels, IssuerSpec spec) implements Target {}
 
     record LinkTarget(Labels labels, LinkSpec spec) implements Target {}
+
+    record ScheduleTarget(Labels labels, ScheduleSpec spec) implements Target {}
 }

@@ -118,6 +118,7 @@ public final class MetadataEditor {
             case CONNECTOR, JOB, ACCOUNT, PLUGIN -> tables.work.get(ref);
             case ROLE -> tables.access.role(ref.name());
             case ISSUER -> tables.access.issuer(ref.name());
+            case SCHEDULE -> tables.schedules.get(ref.qualified());
             case LINK -> tables.links.get(ref.name());
             case USER, TOKEN -> null;
         };

@@ -23,6 +23,7 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
@@ -115,6 +116,7 @@ public final class MetadataState implements MetadataView {
         tables.streams.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.groups.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.pipelines.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
+        schedules().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.links.values().forEach(link -> all.add(new StateEntry.ObjectEntry(link)));
         tables.work.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.controlGroups
@@ -258,6 +260,11 @@ public final class MetadataState implements MetadataView {
     }
 
     @Override
+    public Collection<ScheduleInfo> schedules() {
+        return tables.schedules.values();
+    }
+
+    @Override
     public Iterable<CompletedRequest> changesAfter(long seen) {
         return tables.requests.valuesFrom(seen + 1);
     }
@@ -272,6 +279,7 @@ public final class MetadataState implements MetadataView {
             case CONNECTOR, JOB, ACCOUNT, PLUGIN -> tables.work.get(ref);
             case ROLE -> tables.access.role(ref.name());
             case ISSUER -> tables.access.issuer(ref.name());
+            case SCHEDULE -> tables.schedules.get(ref.qualified());
             case LINK -> link(ref.name());
             case USER, TOKEN -> null;
         };

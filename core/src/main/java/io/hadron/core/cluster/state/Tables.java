@@ -21,6 +21,7 @@ import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
@@ -40,6 +41,7 @@ final class Tables {
     SortedTree<ObjectId, PipelineInfo> pipelines = SortedTree.empty();
     SortedTree<ObjectRef, WorkInfo> work = SortedTree.empty();
     SortedTree<String, LinkInfo> links = SortedTree.empty();
+    SortedTree<QualifiedName, ScheduleInfo> schedules = SortedTree.empty();
     SortedTree<ControlGroupId, ControlGroup> controlGroups = SortedTree.empty();
     SortedTree<ObjectId, Tombstone> tombstones = SortedTree.empty();
     SortedTree<Long, CompletedRequest> requests = SortedTree.empty();
@@ -80,6 +82,7 @@ final class Tables {
         pipelines = from.pipelines;
         work = from.work;
         links = from.links;
+        schedules = from.schedules;
         pipelineNames = from.pipelineNames;
         streamGroups = from.streamGroups;
         partitions = from.partitions;
@@ -171,6 +174,7 @@ final class Tables {
             case RoleInfo role -> access.put(role);
             case IssuerInfo issuer -> access.put(issuer);
             case LinkInfo link -> links = links.upsert(link.name(), link);
+            case ScheduleInfo info -> schedules = schedules.upsert(info.name(), info);
         }
     }
 
@@ -194,6 +198,7 @@ final class Tables {
             case RoleInfo role -> access.remove(role);
             case IssuerInfo issuer -> access.remove(issuer);
             case LinkInfo link -> links = links.remove(link.name());
+            case ScheduleInfo info -> schedules = schedules.remove(info.name());
         }
     }
 

@@ -172,7 +172,7 @@ final class CompiledRole {
                     // A push must see every document that pins a version.
                     case CONNECTOR, JOB -> hasAny(named.namespace(), Verb.WORK, Verb.PLUGINS);
                     case ACCOUNT, PLUGIN -> hasAny(named.namespace(), Verb.WORK);
-                    case GROUP, ROLE, ISSUER, USER, TOKEN, LINK -> false;
+                    case GROUP, ROLE, ISSUER, USER, TOKEN, LINK, SCHEDULE -> false;
                 };
     }
 
@@ -209,6 +209,7 @@ final class CompiledRole {
                                 view.groups(),
                                 view.pipelines(),
                                 view.work(),
+                                view.schedules(),
                                 view.access().roles(),
                                 view.access().issuers())
                         .<SchemaObject>flatMap(Collection::stream)

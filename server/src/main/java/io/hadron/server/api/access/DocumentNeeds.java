@@ -38,6 +38,10 @@ final class DocumentNeeds {
                 needs.add(change);
                 add(needs, pipeline.name(), pipeline.spec());
             }
+            case DesiredObject.DesiredSchedule schedule -> {
+                needs.add(change);
+                needs.add(publish(schedule.name().sibling(schedule.spec().stream())));
+            }
             case DesiredObject.DesiredWork work ->
                     needs.add(WorkNeeds.ofAuthor(work.ref(), work.spec()));
             case DesiredObject.DesiredNamespace _,
@@ -76,6 +80,8 @@ final class DocumentNeeds {
                     needs.clear();
             case SchemaObject.GroupInfo group -> add(needs, group.name(), group.spec());
             case SchemaObject.PipelineInfo pipeline -> add(needs, pipeline.name(), pipeline.spec());
+            case SchemaObject.ScheduleInfo schedule ->
+                    needs.add(publish(schedule.name().sibling(schedule.spec().stream())));
             case SchemaObject.WorkInfo work ->
                     needs.add(WorkNeeds.ofAuthor(work.ref(), work.spec()));
             case SchemaObject.NamespaceInfo _,

@@ -24,7 +24,7 @@ public record Redaction(Guard guard) {
     private static final String NAME = "([\\w-]+)/([\\w.~-]+)";
     private static final Pattern OBJECT =
             Pattern.compile(
-                    "\\b(Stream/|Group/|Pipeline/|Connector/|Job/|Account/|Plugin/|the group |the pipeline )"
+                    "\\b(Stream/|Group/|Pipeline/|Connector/|Job/|Account/|Plugin/|Schedule/|the group |the pipeline )"
                             + NAME);
 
     /** A ring of pipelines names its streams without their kind. */
@@ -141,6 +141,7 @@ public record Redaction(Guard guard) {
                                 case "Group/", "the group " -> Kind.GROUP;
                                 case "Pipeline/", "the pipeline " -> Kind.PIPELINE;
                                 case "Connector/" -> Kind.CONNECTOR;
+                                case "Schedule/" -> Kind.SCHEDULE;
                                 case "Job/" -> Kind.JOB;
                                 case "Account/" -> Kind.ACCOUNT;
                                 case "Plugin/" -> Kind.PLUGIN;

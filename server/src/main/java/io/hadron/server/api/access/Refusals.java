@@ -119,6 +119,7 @@ final class Refusals {
                     case GROUP -> "groups, with consume on its stream, to join; manage to change";
                     case PIPELINE ->
                             "stages: [\"" + safe(named.name()) + "/*\"] to work, manage to change";
+                    case SCHEDULE -> "manage, with publish on its stream, to change";
                     case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
                             word(Right.toChange(named.kind()))
                                     + " to change, work: true for a worker";

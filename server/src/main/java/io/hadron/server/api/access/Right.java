@@ -52,7 +52,7 @@ public enum Right {
     /** Returns the right that changes an object of this kind. */
     static Right toChange(Kind kind) {
         return switch (kind) {
-            case STREAM, GROUP, PIPELINE -> MANAGE;
+            case STREAM, GROUP, PIPELINE, SCHEDULE -> MANAGE;
             case CONNECTOR -> CONNECTORS;
             case JOB -> JOBS;
             case ACCOUNT -> ACCOUNTS;

@@ -152,6 +152,7 @@ final class Sights {
                                             "io.hadron.server.auth..",
                                             "io.hadron.server.certs",
                                             "io.hadron.server.nodekey")),
+                            Map.entry("com.cronutils..", List.of("io.hadron.ddl")),
                             Map.entry("org.snakeyaml..", List.of("io.hadron.ddl..")),
                             Map.entry("com.github.luben..", List.of("io.hadron.proto..")),
                             Map.entry("net.jpountz..", List.of("io.hadron.proto..")),

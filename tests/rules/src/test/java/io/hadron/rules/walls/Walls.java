@@ -43,6 +43,7 @@ final class Walls {
         "java.time",
         "java.time.format",
         "java.time.temporal",
+        "java.time.zone",
         "java.util",
         "java.util.function",
         "java.util.regex",

@@ -1,0 +1,88 @@
+package io.hadron.control.schedule;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.ScheduleSpec;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
+import io.hadron.core.schedule.Timetable;
+import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.Compression;
+import io.hadron.proto.batch.KeyHash;
+import io.hadron.proto.batch.ProducerStamp;
+import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Objects;
+
+/** The place and the bytes of a schedule's events. */
+public final class ScheduleEvents {
+    /** Builds uncompressed batches only, so it holds no native memory. */
+    private static final ThreadLocal<BatchBuilder> BUILDER =
+            ThreadLocal.withInitial(() -> new BatchBuilder(new BatchCodec()));
+
+    private ScheduleEvents() {}
+
+    /** Returns the partition that gets the events. */
+    public static ControlGroup partition(MetadataView view, ScheduleInfo schedule) {
+        int index = KeyHash.partition(key(schedule), schedule.partitions());
+        return Objects.requireNonNull(
+                view.controlGroup(ControlGroupKind.SPC, schedule.streamId(), index));
+    }
+
+    /** Dead letters and outputs have their control group where this id has 0. */
+    public static long producerId(ScheduleInfo schedule) {
+        long id = schedule.id().value();
+        Invariant.check(id < 1L << 31, "schedule %d does not fit a producer id", id);
+        return 1L << 62 | id;
+    }
+
+    /** Returns a time with the offset of the schedule's zone. */
+    public static String local(ScheduleInfo schedule, long timeMs) {
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                Instant.ofEpochMilli(timeMs).atZone(ZoneId.of(schedule.spec().zone())));
+    }
+
+    /** The timestamp is the present time, or retention could delete a late event at once. */
+    static ByteBuffer batch(ScheduleInfo schedule, Timetable.Due due, int sequence, long nowMs) {
+        String time = Instant.ofEpochMilli(due.timeMs()).toString();
+        List<RecordHeader> headers =
+                List.of(
+                        header("ce_specversion", "1.0"),
+                        header(ReservedHeaders.ID, time),
+                        header("ce_source", "/schedules/" + schedule.name()),
+                        header(ReservedHeaders.TYPE, schedule.spec().type()),
+                        header("ce_time", time),
+                        header("content-type", "application/json"));
+        String data =
+                "{\"time\":\"" + local(schedule, due.timeMs()) + "\",\"skipped\":" + due.skipped();
+        if (due.skipped() > 0) {
+            data += ",\"skippedFrom\":\"" + local(schedule, due.firstMs()) + "\"";
+        }
+        BatchBuilder builder =
+                BUILDER.get().begin(ByteBuffer.allocate((int) ScheduleSpec.EVENT_SIZE.bytes()));
+        boolean fits = builder.tryAppend(nowMs, key(schedule), bytes(data + "}"), headers);
+        Invariant.check(fits, "the event of a schedule is too large");
+        return builder.build(
+                new ProducerStamp(producerId(schedule), (short) 0, sequence), Compression.NONE);
+    }
+
+    private static byte[] key(ScheduleInfo schedule) {
+        return bytes(schedule.name().name().value());
+    }
+
+    private static RecordHeader header(String name, String value) {
+        return new RecordHeader(name, bytes(value));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

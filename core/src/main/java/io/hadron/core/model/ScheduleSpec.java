@@ -1,0 +1,26 @@
+package io.hadron.core.model;
+
+/**
+ * The fields of a schedule.
+ *
+ * @param zone a name, since the JDK of some node may lack the zone
+ * @param stream a stream in the schedule's namespace
+ * @param type the type of the events
+ */
+public record ScheduleSpec(Cron cron, String zone, ObjectName stream, String type) {
+    public static final int MAX_SCHEDULES = 2_000;
+
+    /** No event of a schedule is larger. */
+    public static final DataSize EVENT_SIZE = new DataSize(2 << 10);
+
+    /**
+     * The times of a schedule between two changes.
+     *
+     * @param sinceMs only later times are due
+     */
+    public record Period(Cron cron, String zone, long sinceMs) {}
+
+    public Period since(long timeMs) {
+        return new Period(cron, zone, timeMs);
+    }
+}
