@@ -75,6 +75,8 @@ public final class DescribeCommand extends CliCommand {
             out.append('\n').append(GroupText.of(status));
         } else if (node.path("kind").asText().equals("Pipeline")) {
             out.append('\n').append(PipelineText.of(status));
+        } else if (node.path("kind").asText().equals("Schedule")) {
+            out.append('\n').append(ScheduleText.of(status));
         } else if (status.path("partitions").isArray()) {
             List<JsonNode> rows = new ArrayList<>();
             status.path("partitions").forEach(rows::add);

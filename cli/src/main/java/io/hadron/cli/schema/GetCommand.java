@@ -89,6 +89,7 @@ public final class GetCommand extends CliCommand {
                             + " replicas"
                             + retention(spec.path("retention"))
                             + mirror(spec.path("mirror"));
+            case "Schedule" -> ScheduleText.brief(spec);
             case "Link" -> spec.path("url").asText();
             case "Group" ->
                     "on "

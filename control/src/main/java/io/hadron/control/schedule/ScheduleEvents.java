@@ -45,7 +45,7 @@ public final class ScheduleEvents {
     }
 
     /** Returns a time with the offset of the schedule's zone. */
-    public static String local(ScheduleInfo schedule, long timeMs) {
+    private static String local(ScheduleInfo schedule, long timeMs) {
         return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
                 Instant.ofEpochMilli(timeMs).atZone(ZoneId.of(schedule.spec().zone())));
     }

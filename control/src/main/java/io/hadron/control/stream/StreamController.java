@@ -358,6 +358,10 @@ public final class StreamController implements LogListener {
         return machine.producer(producerId);
     }
 
+    public StreamClock clock() {
+        return services.clock();
+    }
+
     public StreamSpec spec() {
         return spec;
     }

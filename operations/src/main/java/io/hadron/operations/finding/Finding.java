@@ -33,6 +33,8 @@ public record Finding(Kind kind, boolean critical, String object, String text, O
         BROKEN_LINK,
         LAGGING_MIRROR,
         LOST_OFFSETS,
+        STUCK_SCHEDULE,
+        SKIPPED_TIMES,
         WORKER_DOWN,
         LOW_MEMORY,
         HALTED_CONNECTOR,

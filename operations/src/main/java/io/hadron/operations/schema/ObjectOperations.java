@@ -71,6 +71,10 @@ public final class ObjectOperations {
                     "status",
                     PipelineJson.of(
                             call.admin().pipelines().describe(ref.namespace() + "/" + ref.name())));
+        } else if (ref.kind().equals("Schedule")) {
+            node.set(
+                    "status",
+                    ScheduleJson.status(description.object(), node.at("/spec/zone").asText()));
         } else if (Kind.of(ref.kind()).filter(Kind::isWork).isPresent()) {
             ObjectNode status =
                     switch (ref.kind()) {

@@ -147,6 +147,7 @@ public final class Waiting {
         }
         return switch (ref.kind()) {
             case "Stream" -> missingPartitions(ref);
+            case "Schedule" -> ScheduleJson.status(found.getFirst()).path("problem").asText();
             case "Group" -> missingControllers(ref.namespace() + "/" + ref.name());
             case "Pipeline" ->
                     call

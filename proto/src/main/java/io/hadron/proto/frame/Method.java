@@ -192,7 +192,10 @@ public enum Method {
     PROGRESS_INSTALL(142),
 
     /** {@code PromoteRequest}, answered by {@code PromoteResponse}. */
-    PROMOTE(150);
+    PROMOTE(150),
+
+    /** ScheduleNodeRequest, ScheduleNodeResponse. Nodes ask the leaders of schedules. */
+    SCHEDULE_NODE(160);
 
     private static final Method[] BY_NUMBER;
 

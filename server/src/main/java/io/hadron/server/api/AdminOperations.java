@@ -43,6 +43,8 @@ import io.hadron.proto.wire.RebalanceRequest;
 import io.hadron.proto.wire.RebalanceResponse;
 import io.hadron.proto.wire.RecoverRequest;
 import io.hadron.proto.wire.RecoverResponse;
+import io.hadron.proto.wire.ScheduleNodeRequest;
+import io.hadron.proto.wire.ScheduleNodeResponse;
 import io.hadron.proto.wire.StatusRequest;
 import io.hadron.proto.wire.StatusResponse;
 import io.hadron.proto.wire.TrimRequest;
@@ -124,7 +126,9 @@ public final class AdminOperations {
                                                     request.getNamespace(),
                                                     request.getName()))
                                     .orElse(Needs.FILTERED_LIST),
-                    (node, call) -> node.schema.get(call.request(), call.guard()));
+                    (node, call) ->
+                            node.schedules.withStatus(
+                                    call.request(), node.schema.get(call.request(), call.guard())));
 
     public static final Unary<DescribeRequest, DescribeResponse> DESCRIBE =
             TABLE.blocking(
@@ -132,7 +136,16 @@ public final class AdminOperations {
                     DescribeRequest.parser(),
                     request -> SchemaRequests.ref(request.getObject()),
                     ref -> Needs.object(Right.VIEW, ref),
-                    (node, call) -> call.shown().of(node.schema.describe(call.request())));
+                    (node, call) ->
+                            node.schedules.withStatus(
+                                    call.shown().of(node.schema.describe(call.request()))));
+
+    public static final Unary<ScheduleNodeRequest, ScheduleNodeResponse> SCHEDULE_NODE =
+            TABLE.blocking(
+                    "SCHEDULE_NODE",
+                    ScheduleNodeRequest.parser(),
+                    _ -> Needs.cluster(Right.NODE),
+                    (node, call) -> node.schedules.answer(call.request()));
 
     public static final Unary<BacklogRequest, BacklogResponse> BACKLOG =
             TABLE.blocking(

@@ -6,8 +6,10 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.ScheduleStatus;
 import io.hadron.raft.ClusterController;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.RolePolicy;
@@ -19,6 +21,7 @@ import io.hadron.server.config.ServerConfig;
 import io.hadron.server.quota.Quotas;
 import io.hadron.server.topic.TopicRouter;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -116,6 +119,11 @@ public final class Api {
 
     public LinkAccess links() {
         return handlers.links;
+    }
+
+    /** Returns the status of the schedules that this node leads. Blocks. */
+    public Map<QualifiedName, ScheduleStatus> ledSchedules() {
+        return handlers.schedules.led();
     }
 
     public MirrorImports mirrorImports() {

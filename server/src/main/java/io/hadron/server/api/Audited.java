@@ -36,7 +36,7 @@ enum Audited {
             case "TX_LIST", "TX_DESCRIBE", "STATUS", "NODE_GROUPS", "AUDIT" -> NOT;
             case "TOKEN_LIST", "USER_LIST", "WHO_AM_I", "ACCESS_SYNC", "SECURITY_STATUS" -> NOT;
             case "PROGRESS_FIND", "PROGRESS_READ" -> NOT;
-            case "SECURITY_NODE" -> NOT;
+            case "SECURITY_NODE", "SCHEDULE_NODE" -> NOT;
             case "LINK_STATUS", "LINK_SOURCE", "LINK_NODE" -> NOT;
             default -> CHANGE;
         };

@@ -43,6 +43,7 @@ final class Handlers {
     final MetadataWatches watches;
     final ClusterAnswers cluster;
     final SchemaAnswers schema;
+    final ScheduleAnswers schedules;
     final ChangeAnswers changes;
     final PromotionAnswers promotions;
     final GroupAnswers groups;
@@ -110,6 +111,7 @@ final class Handlers {
                                 () -> metadata.get().without(node.cluster().missing()), partitions),
                         groups,
                         config.security().mode());
+        this.schedules = new ScheduleAnswers(node, metadata, partitions, virtualThreads);
         this.changes = new ChangeAnswers(schema, commands, fresh, new CheckedChanges());
         this.promotions = new PromotionAnswers(commands, watch);
         this.producerIds = new ProducerIds(commands);

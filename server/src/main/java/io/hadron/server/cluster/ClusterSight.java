@@ -16,6 +16,8 @@ import io.hadron.proto.wire.KafkaNodeResponse;
 import io.hadron.proto.wire.LinkNodeRequest;
 import io.hadron.proto.wire.LinkStatusResponse;
 import io.hadron.proto.wire.NodeSecurity;
+import io.hadron.proto.wire.ScheduleNodeRequest;
+import io.hadron.proto.wire.ScheduleNodeResponse;
 import io.hadron.server.config.HostPort;
 import java.io.IOException;
 import java.util.List;
@@ -148,4 +150,14 @@ public interface ClusterSight {
      */
     List<MetadataCommand> plan(MetadataView view, Rebalancer.Limits limits)
             throws InterruptedException;
+
+    /**
+     * Asks another node about the schedules that it leads. Blocks.
+     *
+     * @throws IOException if the node does not answer
+     */
+    default ScheduleNodeResponse schedules(NodeInfo node, ScheduleNodeRequest request)
+            throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
+    }
 }

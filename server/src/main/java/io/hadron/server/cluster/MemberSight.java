@@ -23,6 +23,8 @@ import io.hadron.proto.wire.KafkaNodeResponse;
 import io.hadron.proto.wire.LinkNodeRequest;
 import io.hadron.proto.wire.LinkStatusResponse;
 import io.hadron.proto.wire.NodeSecurity;
+import io.hadron.proto.wire.ScheduleNodeRequest;
+import io.hadron.proto.wire.ScheduleNodeResponse;
 import io.hadron.proto.wire.SecurityRequest;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.network.NodePorts;
@@ -174,6 +176,12 @@ final class MemberSight implements ClusterSight {
     @Override
     public LinkStatusResponse mirrors(NodeInfo node, LinkNodeRequest request) throws IOException {
         return ask(node, Method.LINK_NODE, request, LinkStatusResponse.parser());
+    }
+
+    @Override
+    public ScheduleNodeResponse schedules(NodeInfo node, ScheduleNodeRequest request)
+            throws IOException {
+        return ask(node, Method.SCHEDULE_NODE, request, ScheduleNodeResponse.parser());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.hadron.server.metrics;
 
+import io.hadron.core.model.QualifiedName;
 import io.hadron.proto.wire.MirrorStatus;
+import io.hadron.proto.wire.ScheduleStatus;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
@@ -34,6 +36,7 @@ public final class BrokerMetrics implements AutoCloseable {
     private final PerStreamCollector byStream = new PerStreamCollector();
     private final PipelineCollector pipelines = new PipelineCollector();
     private final MirrorCollector mirrors = new MirrorCollector();
+    private final ScheduleCollector schedules = new ScheduleCollector();
     private final NetworkMeters network;
     private final StoreMeters store;
     private final StreamMeters streams;
@@ -48,6 +51,7 @@ public final class BrokerMetrics implements AutoCloseable {
         registry.getPrometheusRegistry().register(byStream);
         registry.getPrometheusRegistry().register(pipelines);
         registry.getPrometheusRegistry().register(mirrors);
+        registry.getPrometheusRegistry().register(schedules);
         bindProcess();
     }
 
@@ -84,6 +88,10 @@ public final class BrokerMetrics implements AutoCloseable {
     /** Sets the source of the state of mirrors. Each scrape calls it on its own thread. */
     public void mirrors(Supplier<List<MirrorStatus>> source) {
         mirrors.source = source;
+    }
+
+    public void schedules(Supplier<Map<QualifiedName, ScheduleStatus>> source) {
+        schedules.source = source;
     }
 
     /** Sets the sources of the state of replication. Each scrape calls them on its own thread. */

@@ -330,6 +330,7 @@ public final class HadronNode implements AutoCloseable {
     private void sampleGroups(NodeIdentity identity, @Nullable NettyPeerNetwork peers, Api api) {
         metrics.gauge("hadron.build.info", "The version of this node", "version", version, () -> 1);
         metrics.pipelines().source(new PipelineSample(partitions));
+        metrics.schedules(api::ledSchedules);
         metrics.groupLag(new GroupLagSample(controller::metadata, partitions, api.kafkaGroups()));
         metrics.replication(
                 () -> peers == null ? List.of() : peers.figures(),

@@ -31,6 +31,7 @@ record MemberRequests(Api api, HostPort bound) implements NodeCalls.Receiver {
                     AdminOperations.BACKLOG,
                     KafkaGroupOperations.KAFKA_GROUP_NODE,
                     LinkStatusOperations.LINK_NODE,
+                    AdminOperations.SCHEDULE_NODE,
                     AccessOperations.ACCESS_SYNC,
                     SecureOperations.SECURITY_NODE);
 

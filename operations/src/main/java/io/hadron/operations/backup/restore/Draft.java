@@ -43,6 +43,7 @@ record Draft(
                     "Stream",
                     "Group",
                     "Pipeline",
+                    "Schedule",
                     "Account",
                     "Plugin",
                     "Connector",
@@ -96,7 +97,7 @@ record Draft(
 
     /** Returns true if the object has records or progress, and so is created in a staged form. */
     boolean hasState() {
-        return is("Stream", "Group", "Pipeline") || ownsStreams();
+        return is("Stream", "Group", "Pipeline", "Schedule") || ownsStreams();
     }
 
     boolean isSource() {
@@ -107,10 +108,12 @@ record Draft(
         return document.withObjectProperty("spec");
     }
 
-    /** Returns the stream that a group or pipeline reads. */
+    /** Returns the stream that a group or pipeline reads, or the stream of a schedule. */
     ObjectRef input() {
         return new ObjectRef(
-                "Stream", ref.namespace(), spec().path(is("Group") ? "stream" : "input").asText());
+                "Stream",
+                ref.namespace(),
+                spec().path(is("Pipeline") ? "input" : "stream").asText());
     }
 
     /** Returns the streams that a group or pipeline writes. */

@@ -126,6 +126,9 @@ final class Readers {
                                     : "It repeats its work since the point")
                             + ". To start it: hadron connector resume "
                             + draft.name();
+            case "Schedule" ->
+                    draft.ref()
+                            + " starts afresh: its times between the point and the restore get no event";
             case "Job" ->
                     draft.ref()
                             + " is paused, unless it had ended. To go on: hadron group resume "

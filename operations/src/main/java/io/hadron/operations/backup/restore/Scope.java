@@ -93,7 +93,7 @@ final class Scope {
                 streams.put(Draft.stream(stream.name()), stream);
             }
         }
-        for (Draft reader : saved("Group", "Pipeline")) {
+        for (Draft reader : saved("Group", "Pipeline", "Schedule")) {
             reader.spec().remove("mirror");
             readers.computeIfAbsent(reader.input(), _ -> new ArrayList<>()).add(reader);
         }
@@ -144,7 +144,7 @@ final class Scope {
         }
     }
 
-    /** Adds groups and pipelines, and the missing streams that they write. */
+    /** Adds groups, pipelines and schedules, and the missing streams that they write. */
     private void addReaders(Deque<ObjectRef> inputs) {
         while (!inputs.isEmpty()) {
             for (Draft reader : readers.getOrDefault(inputs.remove(), List.of())) {

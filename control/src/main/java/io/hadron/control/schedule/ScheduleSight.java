@@ -1,0 +1,106 @@
+package io.hadron.control.schedule;
+
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
+import io.hadron.core.partition.ProducerRecord;
+import io.hadron.core.schedule.Timetable;
+import io.hadron.proto.wire.ScheduleStatus;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts that give the status of a schedule.
+ *
+ * @param events the latest committed events, oldest first; null if they are unknown
+ * @param problem why the events are unknown, or why the last attempt has failed
+ */
+public record ScheduleSight(
+        ScheduleInfo schedule,
+        long nowMs,
+        @Nullable List<ProducerRecord.Batch> events,
+        String problem) {
+    public static final String WAITING = "waiting";
+    public static final String UNKNOWN = "unknown";
+
+    private static final int NEXT_TIMES = 5;
+
+    /** A fail-over takes less time, and clocks differ by less. */
+    private static final long GRACE_MS = 10_000;
+
+    /** Reads a replica, on its shard. */
+    public static ScheduleSight of(
+            ScheduleInfo schedule, StreamController partition, String problem) {
+        OptionalLong agreed = partition.clock().agreedMs();
+        if (!partition.isServing() || agreed.isEmpty()) {
+            return new ScheduleSight(
+                    schedule,
+                    partition.clock().wallMs(),
+                    null,
+                    agreed.isEmpty()
+                            ? "the leader's clock has jumped, and no other node has told its time yet"
+                            : partition.notServing().getMessage());
+        }
+        ProducerRecord sent = partition.producer(ScheduleEvents.producerId(schedule));
+        List<ProducerRecord.Batch> all = sent == null ? List.of() : sent.batches();
+        long end = partition.log().committedEnd();
+        return new ScheduleSight(
+                schedule,
+                agreed.getAsLong(),
+                all.stream().filter(event -> event.lastOffset() < end).toList(),
+                problem);
+    }
+
+    /** May compute thousands of times, so call it off the shard. */
+    public ScheduleStatus status() {
+        ScheduleStatus.Builder status =
+                ScheduleStatus.newBuilder().setId(schedule.id().value()).setState(UNKNOWN);
+        Timetable times;
+        try {
+            times = new Timetable(schedule.periods());
+        } catch (DateTimeException e) {
+            return status.setProblem("a node lacks the zone: " + e.getMessage()).build();
+        }
+        if (events == null) {
+            return status.setProblem(problem).addAllNextMs(times.next(nowMs, NEXT_TIMES)).build();
+        }
+        long appendedMs = addEvents(status, times, events);
+        long settledMs = Math.max(appendedMs, schedule.periods().getLast().sinceMs());
+        long dueMs = times.next(appendedMs);
+        if (dueMs <= nowMs - (problem.isEmpty() ? GRACE_MS : 0)) {
+            status.setState("overdue")
+                    .setOverdueSinceMs(dueMs)
+                    .setProblem(problem.isEmpty() ? "its event is not committed yet" : problem);
+        } else if (settledMs > nowMs + GRACE_MS) {
+            status.setState("ahead")
+                    .setProblem(
+                            "a clock showed "
+                                    + Instant.ofEpochMilli(settledMs)
+                                    + " at its last event or change, so it waits until then");
+        } else {
+            status.setState(WAITING);
+        }
+        return status.addAllNextMs(times.next(Math.max(nowMs, appendedMs), NEXT_TIMES)).build();
+    }
+
+    /** Repeats the decisions that gave the events. Returns the time of the last append, or 0. */
+    private static long addEvents(
+            ScheduleStatus.Builder status, Timetable times, List<ProducerRecord.Batch> events) {
+        long appendedMs = 0;
+        for (ProducerRecord.Batch event : events) {
+            boolean knowsFormer = appendedMs > 0 || event.baseSequence() == 0;
+            Timetable.Due due = knowsFormer ? times.due(appendedMs, event.timestampMs()) : null;
+            status.setLastMs(due == null ? 0 : due.timeMs()).setLastOffset(event.baseOffset());
+            if (due != null && due.skipped() > 0) {
+                if (status.getSkipped() == 0) {
+                    status.setSkippedFromMs(due.firstMs());
+                }
+                status.setSkipped(status.getSkipped() + due.skipped());
+            }
+            appendedMs = event.timestampMs();
+        }
+        return appendedMs;
+    }
+}

@@ -1,0 +1,57 @@
+package io.hadron.operations.finding;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.operations.finding.Finding.Kind;
+import io.hadron.operations.schema.ScheduleJson;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for schedules. */
+final class ScheduleFindings {
+    private ScheduleFindings() {}
+
+    static List<Finding> of(List<ObjectInfo> schedules) {
+        return schedules.stream().flatMap(each -> Stream.ofNullable(of(each))).toList();
+    }
+
+    private static @Nullable Finding of(ObjectInfo schedule) {
+        JsonNode status = ScheduleJson.status(schedule);
+        String object = schedule.ref().toString();
+        String subject = "The schedule " + schedule.ref().namespace() + "/" + schedule.ref().name();
+        String problem = status.path("problem").asText();
+        String describe = "hadron describe " + object;
+        return switch (status.path("state").asText()) {
+            case "overdue" ->
+                    Kind.STUCK_SCHEDULE
+                            .at(object, subject + " is overdue: " + problem + ".")
+                            .criticalIf(true)
+                            .advise(
+                                    "Mend the named cause. The schedule then appends its newest due time.",
+                                    describe);
+            case "ahead" ->
+                    Kind.STUCK_SCHEDULE
+                            .at(object, subject + " is ahead of the clock: " + problem + ".")
+                            .advise(
+                                    "Check the clocks of the nodes. To go on at once, delete the schedule and apply it again; it then repeats the times that it appended too early.",
+                                    describe);
+            case "waiting" ->
+                    status.hasNonNull("skippedFrom")
+                            ? Kind.SKIPPED_TIMES
+                                    .at(
+                                            object,
+                                            "%s has skipped %s of its times, from %s on."
+                                                    .formatted(
+                                                            subject,
+                                                            ScheduleJson.skipped(status),
+                                                            status.path("skippedFrom").asText()))
+                                    .advise(
+                                            "Publish their events by hand if their work is still needed.",
+                                            describe)
+                                    .with("count", status.path("skipped").asLong())
+                            : null;
+            default -> Finding.unchecked(object, subject, problem);
+        };
+    }
+}
