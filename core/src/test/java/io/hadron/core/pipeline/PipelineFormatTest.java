@@ -87,12 +87,11 @@ class PipelineFormatTest {
                                 .toList())
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(PipelineEntry.class.getPermittedSubclasses())
-                                .filter(
-                                        kind ->
-                                                kind != PipelineEntry.Upgraded.class
-                                                        && kind != PipelineEntry.Forgotten.class
-                                                        && kind != PipelineEntry.Restored.class,
-                                        PipelineEntry.OfWorkflow.class
+                                .filter(kind ->
+                                        kind != PipelineEntry.Upgraded.class
+                                                && kind != PipelineEntry.Forgotten.class
+                                                && kind != PipelineEntry.Restored.class
+                                                && kind != PipelineEntry.OfWorkflow.class
                                                 && kind != PipelineEntry.Unmatched.class)
                                 .toList());
         assertThat(PipelineRecords.entries(bytes("70000000000d01020e07030f0704")))
