@@ -4,8 +4,6 @@ import io.hadron.client.internal.text.TopicText;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,12 +15,13 @@ public sealed interface StageOutcome {
      * The stage is done. Its completion, its outputs and the stages that follow are one durable
      * step.
      *
-     * @param outputs by name: each declared output, and no other
+     * @param outputs the single records by name. Together with the {@link #lists} they are the
+     *     declared outputs; only optional ones may be left out
      */
     record Done(Map<String, Event> outputs, List<Notice> notices) implements StageOutcome {
         /** Copies the collections. */
         public Done {
-            outputs = Collections.unmodifiableMap(new LinkedHashMap<>(outputs));
+            outputs = OutputMap.of(outputs);
             notices = List.copyOf(notices);
         }
 
@@ -33,11 +32,23 @@ public sealed interface StageOutcome {
          * @throws IllegalArgumentException if the output was added before
          */
         public Done output(String name, Event event) {
-            Map<String, Event> more = new LinkedHashMap<>(outputs);
-            Checks.that(
-                    more.put(name, Objects.requireNonNull(event)) == null,
-                    "the output " + name + " is there already");
-            return new Done(more, notices);
+            return new Done(
+                    OutputMap.of(outputs).with(name, Objects.requireNonNull(event)), notices);
+        }
+
+        /**
+         * Adds a {@code many} output. The list may be empty. The attempt fails if the list has more
+         * than 1,000 records, or if all outputs together exceed the node's {@code limits.maxBatch}.
+         *
+         * @throws IllegalArgumentException if the output was added before
+         */
+        public Done outputs(String name, List<Event> events) {
+            return new Done(OutputMap.of(outputs).with(name, events), notices);
+        }
+
+        /** Returns the {@code many} outputs by name. */
+        public Map<String, List<Event>> lists() {
+            return OutputMap.of(outputs).lists();
         }
 
         /**
@@ -60,6 +71,29 @@ public sealed interface StageOutcome {
         public Done notice(String topic, String text) {
             return notice(topic, Event.record(null, text));
         }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Done done
+                    && outputs.equals(done.outputs)
+                    && lists().equals(done.lists())
+                    && notices.equals(done.notices);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(outputs, lists(), notices);
+        }
+
+        @Override
+        public String toString() {
+            return "Done[outputs="
+                    + outputs
+                    + (lists().isEmpty() ? "" : ", lists=" + lists())
+                    + ", notices="
+                    + notices
+                    + "]";
+        }
     }
 
     /** A topic message that leaves after a commit. */
@@ -81,7 +115,8 @@ public sealed interface StageOutcome {
     }
 
     /**
-     * The stage is given up: it is parked, or its event goes to the pipeline's dead-letter stream.
+     * The stage is given up. Unless an {@code onFailure} stage takes over, it is parked, or its
+     * event goes to the pipeline's dead-letter stream.
      *
      * @param reason for the timeline; cut after 200 characters
      */

@@ -3,10 +3,31 @@ package io.hadron.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 
-/** One attempt at one stage of an instance. Thread-safe. */
+/** One attempt at one stage of an instance, or at one of its items. Thread-safe. */
 public interface StageTask {
+    /**
+     * The reason why an {@code onFailure} stage runs.
+     *
+     * @param stage the stage that was given up; empty = the instance was cancelled
+     * @param reason of the last failure of that stage
+     */
+    record Cause(String stage, String reason) {
+        /** Returns whether an operator has cancelled the instance. */
+        public boolean cancelled() {
+            return stage.isEmpty();
+        }
+    }
+
+    /**
+     * An output that the stage declares.
+     *
+     * @param optional whether the handler may leave the output out
+     * @param many whether the output is a list, for {@link StageOutcome.Done#outputs(String, List)}
+     */
+    record Output(String name, boolean optional, boolean many) {}
+
     /** Creates a task with which a test can call a handler. */
     static SampleTask of(Event root) {
         return new SampleTask(root);
@@ -29,7 +50,7 @@ public interface StageTask {
 
     /**
      * Returns a text that is the same for all attempts at this stage of this instance, and differs
-     * for all others. A rerun has a new one.
+     * for all others. Each item has its own, and a rerun has a new one.
      */
     String idempotencyKey();
 
@@ -37,8 +58,9 @@ public interface StageTask {
     Message root();
 
     /**
-     * Returns the outputs that the stage depends on, by {@code stage.output}. Their partition and
-     * offset are -1.
+     * Returns the single records that the stage depends on, by {@code stage.output}. Their
+     * partition and offset are -1. The stream of an output without one is empty. An {@code
+     * onFailure} stage lacks the outputs of failed and stopped stages.
      */
     Map<String, Message> inputs();
 
@@ -46,23 +68,92 @@ public interface StageTask {
      * Returns one output that the stage depends on.
      *
      * @param name {@code stage.output}
-     * @throws IllegalArgumentException if the stage has no such dependency
+     * @throws IllegalArgumentException if the stage has no such dependency, or if the output is
+     *     absent or a list
      */
     default Message input(String name) {
         Message input = inputs().get(name);
-        Checks.that(
-                input != null,
+        if (input == null) {
+            throw lacks(name);
+        }
+        return input;
+    }
+
+    /**
+     * Returns the lists that the stage depends on, by {@code stage.output}: {@code many} outputs,
+     * and the outputs of {@code each} stages in the order of their items.
+     */
+    default Map<String, List<Message>> inputLists() {
+        return Map.of();
+    }
+
+    /**
+     * Returns one list that the stage depends on. The list may be empty.
+     *
+     * @param name {@code stage.output}
+     * @throws IllegalArgumentException if the stage has no such dependency, or if the output is
+     *     absent or a single record
+     */
+    default List<Message> inputList(String name) {
+        List<Message> list = inputLists().get(name);
+        if (list == null) {
+            throw lacks(name);
+        }
+        return list;
+    }
+
+    private IllegalArgumentException lacks(String name) {
+        if (inputLists().containsKey(name)) {
+            return new IllegalArgumentException(name + " is a list; use inputList");
+        }
+        if (inputs().containsKey(name)) {
+            return new IllegalArgumentException(name + " is a single record; use input");
+        }
+        return new IllegalArgumentException(
                 "the stage "
                         + stage()
                         + " has no dependency "
                         + name
+                        + (cause().isPresent() ? ", or that output is absent" : "")
                         + "; it has "
-                        + inputs().keySet());
-        return Objects.requireNonNull(input);
+                        + inputs().keySet()
+                        + (inputLists().isEmpty()
+                                ? ""
+                                : " and the lists " + inputLists().keySet()));
+    }
+
+    /** Returns whether this is a task of an {@code each} stage. */
+    default boolean hasItem() {
+        return index() >= 0;
+    }
+
+    /**
+     * Returns the record of the list for which an {@code each} stage runs.
+     *
+     * @throws IllegalStateException if the stage has no {@code each}
+     */
+    default Message item() {
+        throw new IllegalStateException(
+                "the stage " + stage() + " has no 'each', so its tasks have no item");
+    }
+
+    /** Returns the position of the {@link #item} in its list, from 0; -1 without an item. */
+    default int index() {
+        return -1;
+    }
+
+    /** Returns why an {@code onFailure} stage runs; empty for other stages. */
+    default Optional<Cause> cause() {
+        return Optional.empty();
     }
 
     /** Returns the names of the outputs that the instance's revision declares for the stage. */
     List<String> outputs();
+
+    /** Returns the declarations of the {@link #outputs}, in the same order. */
+    default List<Output> declaredOutputs() {
+        return outputs().stream().map(name -> new Output(name, false, false)).toList();
+    }
 
     /** Returns the time limit of an attempt, as the instance's revision declares it. */
     Duration timeout();

@@ -30,6 +30,25 @@ public interface PipelineAdmin {
         throw new UnsupportedOperationException("this client cannot visit instances");
     }
 
+    /**
+     * Returns up to 1,000 instances of a key, from all namespaces. See {@link #find(String,
+     * InstanceFilter)}.
+     */
+    default FoundInstances find(String key) {
+        return find("", InstanceFilter.ALL.withKey(key));
+    }
+
+    /**
+     * Returns the instances of a key in all pipelines that the caller may see.
+     *
+     * @param namespace empty = all
+     * @throws IllegalArgumentException if the filter has no key, or a limit below 1
+     * @throws io.hadron.client.HadronException if a partition does not answer
+     */
+    default FoundInstances find(String namespace, InstanceFilter filter) {
+        throw new UnsupportedOperationException("this client has no workflows");
+    }
+
     /** Returns one instance with its timeline. */
     InstanceInfo instance(String pipeline, String id);
 
@@ -41,12 +60,30 @@ public interface PipelineAdmin {
     boolean retry(String pipeline, String id);
 
     /**
+     * As {@link #retry}, and moves the instance to the newest revision.
+     *
+     * @throws io.hadron.client.HadronException.Conflict with the reason, if that revision does not
+     *     fit the past of the instance
+     */
+    default boolean retryLatest(String pipeline, String id) {
+        throw new UnsupportedOperationException("this client has no workflows");
+    }
+
+    /**
      * Retries all instances that are parked at a stage; at any stage if it is empty. They run
      * within the pipeline's {@code maxParallel}.
      *
      * @return their number
      */
     long retryParked(String pipeline, String stage);
+
+    /**
+     * As {@link #retryParked}, and moves the instances to the newest revision. Instances that it
+     * does not fit stay parked, and are counted in the result.
+     */
+    default Retried retryParkedLatest(String pipeline, String stage) {
+        throw new UnsupportedOperationException("this client has no workflows");
+    }
 
     /**
      * Ends an open instance. Committed outputs stay; results of running attempts are refused.
@@ -62,6 +99,21 @@ public interface PipelineAdmin {
     long cancelParked(String pipeline, String stage);
 
     /**
+     * Cancels an open instance, and runs the {@code onFailure} stages of the stages that this
+     * stops. Running attempts end first. The call does not wait for either.
+     *
+     * @throws io.hadron.client.HadronException.Conflict if the instance has ended otherwise
+     */
+    default void compensate(String pipeline, String id) {
+        throw new UnsupportedOperationException("this client has no workflows");
+    }
+
+    /** As {@link #cancelParked}, with the compensation of {@link #compensate}. */
+    default long compensateParked(String pipeline, String stage) {
+        throw new UnsupportedOperationException("this client has no workflows");
+    }
+
+    /**
      * Runs an ended instance again, with its revision and its stored inputs: the stage and all that
      * follow it, and the stages that were never done.
      *
@@ -70,6 +122,16 @@ public interface PipelineAdmin {
      * @throws io.hadron.client.HadronException.Conflict if the instance is open
      */
     String rerun(String pipeline, String id, String fromStage);
+
+    /**
+     * As {@link #rerun}, with the newest revision.
+     *
+     * @throws io.hadron.client.HadronException.Conflict if the instance is open, or if that
+     *     revision does not fit the stages that stay done
+     */
+    default String rerunLatest(String pipeline, String id, String fromStage) {
+        throw new UnsupportedOperationException("this client has no workflows");
+    }
 
     /**
      * Starts no instances and hands out no tasks until {@link #resume}. Running attempts may end.

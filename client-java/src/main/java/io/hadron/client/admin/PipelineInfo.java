@@ -25,11 +25,18 @@ public record PipelineInfo(
         List<String> problems,
         Map<Integer, String> unanswered) {
     /**
-     * Numbers of instances: the first three of now, the others since the pipeline was created.
+     * Numbers of instances: those of open ones at present, the others since the pipeline was
+     * created.
      *
      * @param parked instances with a parked stage; their other stages may run
      * @param lost offsets that retention deleted before the pipeline had read them
      * @param unmatched events that matched no trigger, counted from feature level 7 on
+     * @param waiting open instances that only wait for an event or a time
+     * @param compensated instances that have ended after an {@code onFailure} stage took over
+     * @param duplicates events that started no instance, because their key had an open one
+     * @param unclaimed events of an awaited type that no instance took
+     * @param keyedOpen open instances, if a revision in use has {@code unique} or awaits events;
+     *     otherwise 0
      */
     public record Instances(
             long open,
@@ -40,7 +47,40 @@ public record PipelineInfo(
             long cancelled,
             long deadLettered,
             long lost,
-            long unmatched) {
+            long unmatched,
+            long waiting,
+            long compensated,
+            long duplicates,
+            long unclaimed,
+            long keyedOpen) {
+        /** Creates the numbers of a pipeline that is no workflow. */
+        public Instances(
+                long open,
+                long running,
+                long parked,
+                long started,
+                long done,
+                long cancelled,
+                long deadLettered,
+                long lost,
+                long unmatched) {
+            this(
+                    open,
+                    running,
+                    parked,
+                    started,
+                    done,
+                    cancelled,
+                    deadLettered,
+                    lost,
+                    unmatched,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0);
+        }
+
         /** Creates the numbers without unmatched events. */
         public Instances(
                 long open,
@@ -61,6 +101,9 @@ public record PipelineInfo(
      * @param waiting tasks that are ready, including those in back-off
      * @param failed failed attempts
      * @param oldest the time since the oldest unfinished task became ready
+     * @param isWait whether the stage has {@code await}, and so takes no worker
+     * @param awaiting waits that have begun; no part of {@code waiting}
+     * @param skipped ended instances that have skipped the stage
      */
     public record Stage(
             String name,
@@ -71,5 +114,34 @@ public record PipelineInfo(
             long done,
             long failed,
             Duration oldest,
-            List<String> workers) {}
+            List<String> workers,
+            boolean isWait,
+            long awaiting,
+            long skipped) {
+        /** Creates the figures of a stage that neither waits nor is skipped. */
+        public Stage(
+                String name,
+                long waiting,
+                long backingOff,
+                long inFlight,
+                long parked,
+                long done,
+                long failed,
+                Duration oldest,
+                List<String> workers) {
+            this(
+                    name,
+                    waiting,
+                    backingOff,
+                    inFlight,
+                    parked,
+                    done,
+                    failed,
+                    oldest,
+                    workers,
+                    false,
+                    0,
+                    0);
+        }
+    }
 }

@@ -3,10 +3,12 @@ package io.hadron.client.internal.pipeline;
 import com.google.protobuf.ByteString;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.Change;
+import io.hadron.client.admin.FoundInstances;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.admin.Retried;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
@@ -33,13 +35,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** The administration of pipelines. Each partition's leader answers for its own instances. */
 public final class PipelineCalls implements PipelineAdmin {
@@ -50,17 +48,14 @@ public final class PipelineCalls implements PipelineAdmin {
 
     private static final Duration APPLY_PATIENCE = Duration.ofSeconds(5);
 
-    /**
-     * Partitions that are asked at the same time. A node limits the open requests of a connection.
-     */
-    private static final int AT_ONCE = 128;
-
     private final Lane lane;
+    private final PipelineLeaders leaders;
 
     private record Place(int partition, long offset) {}
 
     public PipelineCalls(Lane lane) {
         this.lane = lane;
+        this.leaders = new PipelineLeaders(lane);
     }
 
     /** Runs on the event loop. */
@@ -82,9 +77,9 @@ public final class PipelineCalls implements PipelineAdmin {
                 .build();
     }
 
-    private PipelineHead find(String pipeline) {
+    private PipelineHead head(String pipeline) {
         StreamName name = StreamName.parse(pipeline);
-        return await(() -> find(lane, name));
+        return leaders.await(() -> find(lane, name));
     }
 
     /**
@@ -96,7 +91,7 @@ public final class PipelineCalls implements PipelineAdmin {
             if (change.object().kind().equals("Pipeline") && !change.action().equals("delete")) {
                 String name = change.object().namespace() + "/" + change.object().name();
                 try {
-                    Set<Integer> late = describe(find(name), APPLY_PATIENCE).unanswered().keySet();
+                    Set<Integer> late = describe(head(name), APPLY_PATIENCE).unanswered().keySet();
                     if (!late.isEmpty()) {
                         lane.notices()
                                 .tell(
@@ -124,7 +119,7 @@ public final class PipelineCalls implements PipelineAdmin {
     public List<PipelineInfo> list(String namespace) {
         PipelineFindRequest request =
                 PipelineFindRequest.newBuilder().setNamespace(namespace).build();
-        return await(() -> findAll(request)).stream()
+        return leaders.await(() -> findAll(request)).stream()
                 .sorted(Comparator.comparing(PipelineHead::getName))
                 .map(pipeline -> describe(pipeline, PATIENCE))
                 .toList();
@@ -138,36 +133,16 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public PipelineInfo describe(String pipeline) {
-        return describe(find(pipeline), PATIENCE);
+        return describe(head(pipeline), PATIENCE);
     }
 
     private PipelineInfo describe(PipelineHead pipeline, Duration patience) {
         List<PipelineFigures> parts = new ArrayList<>();
         Map<Integer, String> unanswered = new TreeMap<>();
-        StreamName input = StreamName.parse(pipeline.getInput());
-        eachPartition(
+        leaders.eachPartition(
                 pipeline,
                 partition ->
-                        lane.retrying(
-                                        "asking " + input + "/" + partition,
-                                        patience,
-                                        () ->
-                                                lane.route(input, partition)
-                                                        .thenCompose(to ->
-                                                                Calls.send(
-                                                                        to.connection(),
-                                                                        Method.PIPELINE_FIGURES,
-                                                                        at(pipeline, to.group()),
-                                                                        PipelineFigures.parser(),
-                                                                        patience))
-                                                        .whenComplete((answer, error) -> {
-                                                            if (error != null) {
-                                                                lane.doubt(
-                                                                        input,
-                                                                        partition,
-                                                                        Calls.errorOf(error));
-                                                            }
-                                                        }))
+                        leaders.figures(pipeline, partition, patience)
                                 .handle((figures, failure) ->
                                         failure == null
                                                 ? parts.add(figures)
@@ -179,7 +154,7 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public List<InstanceInfo> instances(String name, InstanceFilter filter) {
-        PipelineHead pipeline = find(name);
+        PipelineHead pipeline = head(name);
         InstancesRequest.Builder request = search(filter);
         List<InstanceInfo> found = new ArrayList<>();
         for (int partition = 0; partition < pipeline.getPartitions(); partition++) {
@@ -200,7 +175,7 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public void visit(String name, InstanceFilter filter, Predicate<InstanceInfo> visitor) {
-        PipelineHead pipeline = find(name);
+        PipelineHead pipeline = head(name);
         for (int partition = 0; partition < pipeline.getPartitions(); partition++) {
             InstancesRequest.Builder request = search(filter).setDownFrom(Long.MAX_VALUE);
             for (boolean more = true; more; ) {
@@ -210,6 +185,17 @@ public final class PipelineCalls implements PipelineAdmin {
                 request.setDownFrom(page.getNext()).setFrom(page.getNext());
             }
         }
+    }
+
+    @Override
+    public FoundInstances find(String namespace, InstanceFilter filter) {
+        if (filter.key() == null || filter.limit() < 1) {
+            throw new IllegalArgumentException("the filter needs a key, and a limit of at least 1");
+        }
+        PipelineFindRequest request =
+                PipelineFindRequest.newBuilder().setNamespace(namespace).build();
+        KeySearch search = new KeySearch(leaders, search(filter).build(), () -> findAll(request));
+        return leaders.await(search::start);
     }
 
     private static InstancesRequest.Builder search(InstanceFilter filter) {
@@ -226,19 +212,12 @@ public final class PipelineCalls implements PipelineAdmin {
 
     private InstancesResponse instances(
             PipelineHead pipeline, int partition, InstancesRequest request) {
-        return await(() ->
-                lane.callLeader(
-                        new Lane.LeaderCall<>(
-                                Method.PIPELINE_INSTANCES,
-                                StreamName.parse(pipeline.getInput()),
-                                partition,
-                                InstancesResponse.parser()),
-                        group -> request.toBuilder().setAt(at(pipeline, group)).build()));
+        return leaders.await(() -> leaders.instances(pipeline, partition, request));
     }
 
     @Override
     public InstanceInfo instance(String pipeline, String id) {
-        return instance(find(pipeline), id);
+        return instance(head(pipeline), id);
     }
 
     private InstanceInfo instance(PipelineHead pipeline, String id) {
@@ -279,35 +258,65 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public boolean retry(String pipeline, String id) {
-        return order(find(pipeline), id, request(PipelineOrder.ORDER_RETRY)).getChanged() > 0;
+        return order(head(pipeline), id, request(PipelineOrder.ORDER_RETRY)).getChanged() > 0;
+    }
+
+    @Override
+    public boolean retryLatest(String pipeline, String id) {
+        return order(head(pipeline), id, request(PipelineOrder.ORDER_RETRY_LATEST)).getChanged()
+                > 0;
+    }
+
+    @Override
+    public void compensate(String pipeline, String id) {
+        order(head(pipeline), id, request(PipelineOrder.ORDER_COMPENSATE));
     }
 
     @Override
     public void cancel(String pipeline, String id) {
-        order(find(pipeline), id, request(PipelineOrder.ORDER_CANCEL));
+        order(head(pipeline), id, request(PipelineOrder.ORDER_CANCEL));
     }
 
     @Override
     public String rerun(String name, String id, String fromStage) {
-        PipelineHead pipeline = find(name);
+        return rerun(PipelineOrder.ORDER_RERUN, name, id, fromStage);
+    }
+
+    @Override
+    public String rerunLatest(String name, String id, String fromStage) {
+        return rerun(PipelineOrder.ORDER_RERUN_LATEST, name, id, fromStage);
+    }
+
+    private String rerun(PipelineOrder order, String name, String id, String fromStage) {
+        PipelineHead pipeline = head(name);
         InstanceInfo before = instance(pipeline, id);
-        order(
-                pipeline,
-                id,
-                request(PipelineOrder.ORDER_RERUN).setStage(fromStage).setRun(before.run()));
+        order(pipeline, id, request(order).setStage(fromStage).setRun(before.run()));
         return before.id() + "#" + (before.run() + 1);
     }
 
     @Override
     public long retryParked(String pipeline, String stage) {
-        return orderAll(
-                pipeline, request(PipelineOrder.ORDER_RETRY).setAllParked(true).setStage(stage));
+        return orderParked(PipelineOrder.ORDER_RETRY, pipeline, stage).getChanged();
+    }
+
+    @Override
+    public Retried retryParkedLatest(String pipeline, String stage) {
+        PipelineOrderResponse sum = orderParked(PipelineOrder.ORDER_RETRY_LATEST, pipeline, stage);
+        return new Retried(sum.getChanged(), sum.getUnfit(), sum.getUnfitReason());
     }
 
     @Override
     public long cancelParked(String pipeline, String stage) {
-        return orderAll(
-                pipeline, request(PipelineOrder.ORDER_CANCEL).setAllParked(true).setStage(stage));
+        return orderParked(PipelineOrder.ORDER_CANCEL, pipeline, stage).getChanged();
+    }
+
+    @Override
+    public long compensateParked(String pipeline, String stage) {
+        return orderParked(PipelineOrder.ORDER_COMPENSATE, pipeline, stage).getChanged();
+    }
+
+    private PipelineOrderResponse orderParked(PipelineOrder order, String pipeline, String stage) {
+        return orderAll(pipeline, request(order).setAllParked(true).setStage(stage));
     }
 
     @Override
@@ -331,12 +340,12 @@ public final class PipelineCalls implements PipelineAdmin {
     private PipelineOrderResponse order(
             PipelineHead pipeline, String id, PipelineOrderRequest.Builder request) {
         Place place = place(pipeline, id);
-        return await(
-                () -> order(pipeline, place.partition, request.setOffset(place.offset).build()));
+        return leaders.await(() ->
+                leaders.order(pipeline, place.partition, request.setOffset(place.offset).build()));
     }
 
-    private long orderAll(String name, PipelineOrderRequest.Builder request) {
-        PipelineHead pipeline = find(name);
+    private PipelineOrderResponse orderAll(String name, PipelineOrderRequest.Builder request) {
+        PipelineHead pipeline = head(name);
         String stage = request.getStage();
         if (!stage.isEmpty()
                 && !pipeline.getStagesList().contains(stage)
@@ -350,50 +359,7 @@ public final class PipelineCalls implements PipelineAdmin {
                             + "; it has "
                             + String.join(", ", pipeline.getStagesList()));
         }
-        AtomicLong changed = new AtomicLong();
-        eachPartition(
-                pipeline, partition -> orderPages(pipeline, partition, request.build(), changed));
-        return changed.get();
-    }
-
-    private CompletableFuture<?> orderPages(
-            PipelineHead pipeline,
-            int partition,
-            PipelineOrderRequest request,
-            AtomicLong changed) {
-        return order(pipeline, partition, request)
-                .thenCompose(page -> {
-                    changed.addAndGet(page.getChanged());
-                    return page.hasNext()
-                            ? orderPages(
-                                    pipeline,
-                                    partition,
-                                    request.toBuilder().setOffset(page.getNext()).build(),
-                                    changed)
-                            : CompletableFuture.completedFuture(null);
-                });
-    }
-
-    private CompletableFuture<PipelineOrderResponse> order(
-            PipelineHead pipeline, int partition, PipelineOrderRequest request) {
-        return lane.callLeader(
-                new Lane.LeaderCall<>(
-                        Method.PIPELINE_ORDER,
-                        StreamName.parse(pipeline.getInput()),
-                        partition,
-                        PipelineOrderResponse.parser()),
-                group -> request.toBuilder().setAt(at(pipeline, group)).build());
-    }
-
-    /** Runs a call for each partition on the event loop, and waits for all. */
-    private void eachPartition(PipelineHead pipeline, IntFunction<CompletableFuture<?>> call) {
-        for (int first = 0; first < pipeline.getPartitions(); first += AT_ONCE) {
-            IntStream some =
-                    IntStream.range(first, Math.min(pipeline.getPartitions(), first + AT_ONCE));
-            await(() ->
-                    CompletableFuture.allOf(
-                            some.mapToObj(call).toArray(CompletableFuture<?>[]::new)));
-        }
+        return leaders.orderAll(pipeline, request.build());
     }
 
     /** Refreshes the cached input if it lacks partitions that were added. */
@@ -404,11 +370,5 @@ public final class PipelineCalls implements PipelineAdmin {
             lane.doubt(input);
         }
         return pipeline;
-    }
-
-    private <T> T await(Supplier<CompletableFuture<T>> action) {
-        lane.refuseOnClientThread("a call about pipelines");
-        return Calls.await(
-                CompletableFuture.supplyAsync(action, lane.loop()).thenCompose(result -> result));
     }
 }

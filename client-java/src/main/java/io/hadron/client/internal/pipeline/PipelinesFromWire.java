@@ -6,6 +6,7 @@ import io.hadron.proto.wire.InstanceNote;
 import io.hadron.proto.wire.InstanceRow;
 import io.hadron.proto.wire.InstanceStage;
 import io.hadron.proto.wire.InstancesResponse;
+import io.hadron.proto.wire.OutputPlace;
 import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.PipelineHead;
 import io.hadron.proto.wire.StageFigures;
@@ -44,7 +45,12 @@ final class PipelinesFromWire {
                         sum(parts, PipelineFigures::getCancelled),
                         sum(parts, PipelineFigures::getDeadLettered),
                         sum(parts, PipelineFigures::getLost),
-                        sum(parts, PipelineFigures::getUnmatched));
+                        sum(parts, PipelineFigures::getUnmatched),
+                        sum(parts, PipelineFigures::getAwaiting),
+                        sum(parts, PipelineFigures::getCompensated),
+                        sum(parts, PipelineFigures::getDuplicates),
+                        sum(parts, PipelineFigures::getUnclaimed),
+                        sum(parts, PipelineFigures::getKeyedOpen));
         return new PipelineInfo(
                 head.getName(),
                 head.getInput(),
@@ -54,7 +60,7 @@ final class PipelinesFromWire {
                 sum(parts, PipelineFigures::getUnplaced),
                 instances,
                 stages.entrySet().stream()
-                        .map(stage -> stage(stage.getKey(), stage.getValue()))
+                        .map(stage -> stage(head, stage.getKey(), stage.getValue()))
                         .toList(),
                 parts.stream()
                         .map(PipelineFigures::getProblem)
@@ -64,7 +70,8 @@ final class PipelinesFromWire {
                 Collections.unmodifiableMap(unanswered));
     }
 
-    private static PipelineInfo.Stage stage(String name, List<StageFigures> parts) {
+    private static PipelineInfo.Stage stage(
+            PipelineHead head, String name, List<StageFigures> parts) {
         // A worker is on every partition, and several workers may have one name.
         Map<String, Long> most = new TreeMap<>();
         parts.forEach(part ->
@@ -87,7 +94,11 @@ final class PipelinesFromWire {
                 sum(parts, StageFigures::getFailed),
                 Duration.ofMillis(
                         parts.stream().mapToLong(StageFigures::getOldestAgeMs).max().orElse(0)),
-                workers);
+                workers,
+                head.getWaitsList().contains(name)
+                        || parts.stream().anyMatch(StageFigures::getWait),
+                sum(parts, StageFigures::getAwaiting),
+                sum(parts, StageFigures::getSkipped));
     }
 
     private static <T> long sum(List<T> parts, ToLongFunction<T> figure) {
@@ -101,7 +112,9 @@ final class PipelinesFromWire {
     }
 
     static InstanceInfo instance(int partition, InstanceRow row, long nowMs) {
-        boolean ended = List.of("DONE", "CANCELLED", "DEAD_LETTERED").contains(row.getPhase());
+        boolean ended =
+                List.of("DONE", "COMPENSATED", "CANCELLED", "DEAD_LETTERED")
+                        .contains(row.getPhase());
         return new InstanceInfo(
                 partition + "/" + row.getOffset(),
                 row.getRun(),
@@ -117,7 +130,8 @@ final class PipelinesFromWire {
                 row.hasBehind() ? partition + "/" + row.getBehind() : null,
                 row.getStagesList().stream().map(PipelinesFromWire::stage).toList(),
                 row.getNotesList().stream().map(PipelinesFromWire::step).toList(),
-                Instant.ofEpochMilli(nowMs));
+                Instant.ofEpochMilli(nowMs),
+                row.getCancelling());
     }
 
     private static InstanceInfo.Stage stage(InstanceStage stage) {
@@ -128,15 +142,23 @@ final class PipelinesFromWire {
                 time(stage.getAtMs()),
                 stage.getWorker(),
                 List.copyOf(stage.getWaitsForList()),
-                stage.getOutputsList().stream()
-                        .map(output ->
-                                new InstanceInfo.Output(
-                                        output.getName(),
-                                        output.getStream(),
-                                        output.getPartition(),
-                                        output.getOffset() != -1,
-                                        Math.max(-1, output.getOffset())))
-                        .toList());
+                stage.getOutputsList().stream().map(PipelinesFromWire::output).toList(),
+                stage.getDetail(),
+                List.copyOf(stage.getAwaitsList()),
+                stage.hasItems()
+                        ? new InstanceInfo.Items(
+                                stage.getItems(), stage.getItemsDone(), stage.getItemsGivenUp())
+                        : null);
+    }
+
+    private static InstanceInfo.Output output(OutputPlace output) {
+        return new InstanceInfo.Output(
+                output.getName(),
+                output.getStream(),
+                output.getPartition(),
+                output.getOffset() != -1,
+                Math.max(-1, output.getOffset()),
+                output.hasCount() ? output.getCount() : null);
     }
 
     private static InstanceInfo.Step step(InstanceNote note) {
@@ -147,7 +169,8 @@ final class PipelinesFromWire {
                 note.getAttempt(),
                 Duration.ofMillis(note.getTookMs()),
                 note.getWho(),
-                note.getText());
+                note.getText(),
+                note.hasIndex() ? note.getIndex() : null);
     }
 
     private static @Nullable Instant time(long ms) {

@@ -5,6 +5,7 @@ import io.hadron.client.StageTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A task in its handler, with the worker's side of the time limit. Thread-safe. */
@@ -113,6 +114,31 @@ final class TimedTask implements StageTask {
     @Override
     public List<String> outputs() {
         return task.outputs();
+    }
+
+    @Override
+    public List<Output> declaredOutputs() {
+        return task.declaredOutputs();
+    }
+
+    @Override
+    public Map<String, List<Message>> inputLists() {
+        return task.inputLists();
+    }
+
+    @Override
+    public Message item() {
+        return task.item();
+    }
+
+    @Override
+    public int index() {
+        return task.index();
+    }
+
+    @Override
+    public Optional<Cause> cause() {
+        return task.cause();
     }
 
     @Override
