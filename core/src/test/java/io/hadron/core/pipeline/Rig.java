@@ -39,6 +39,7 @@ class Rig {
     PipelineMachine machine = PipelineMachine.create();
     OpenRecord record;
     long now = 1_000;
+    boolean unique;
     private long term = 1;
     private long revision;
 
@@ -91,7 +92,7 @@ class Rig {
                         history,
                         letters ? new ObjectName("out") : null,
                         stages,
-                        false);
+                        unique);
         var meta = new ObjectMeta(ID, ++revision, Labels.NONE, null, 0, 0);
         var info = new PipelineInfo(meta, QualifiedName.parse("n/p"), new ObjectId(2), spec);
         step(new PipelineInput.Define(info, letters ? TARGET : null, 0));

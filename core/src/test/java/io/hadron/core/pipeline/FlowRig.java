@@ -1,0 +1,208 @@
+package io.hadron.core.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.PipelineEntry.Order;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A rig for workflows. Each look at an instance also compares the leader with a replay and a
+ * snapshot.
+ */
+final class FlowRig extends Rig {
+    static final long WAIT_MS = 60_000;
+    static final String[] ORDER = {
+        "fraud out=suspect?",
+        "approval needs=fraud.suspect await=approved",
+        "charge after=approval out=paid!,items*",
+        "pick each=charge.items out=box!",
+        "ship needs=pick.box",
+        "refund on=pick,ship needs=charge.paid"
+    };
+
+    private final Map<String, Worker> workers = new TreeMap<>();
+
+    FlowRig(String... stages) {
+        define(10, false, stages);
+    }
+
+    /**
+     * A stage is its name and its fields. Outputs are marked: ? optional, * many, ! with a stream.
+     */
+    void define(int maxParallel, boolean letters, String... stages) {
+        define(
+                maxParallel,
+                Ordering.NONE,
+                10,
+                letters,
+                Stream.of(stages).map(FlowRig::parse).toList());
+    }
+
+    private static StageSpec parse(String text) {
+        List<String> types = field(text, "await");
+        return new StageSpec(
+                text.split(" ", -1)[0],
+                field(text, "after"),
+                field(text, "needs").stream().map(StageSpec.Dependency::parse).toList(),
+                field(text, "out").stream().map(FlowRig::output).toList(),
+                Duration.ofMillis(TIMEOUT_MS),
+                3,
+                CHAIN.getFirst().backoff(),
+                types.isEmpty() && !text.endsWith(" sleeps")
+                        ? null
+                        : new StageSpec.Await(types, Duration.ofMillis(WAIT_MS)),
+                field(text, "each").stream()
+                        .map(StageSpec.Dependency::parse)
+                        .findFirst()
+                        .orElse(null),
+                field(text, "on"));
+    }
+
+    private static List<String> field(String text, String name) {
+        Matcher found = Pattern.compile(" " + name + "=(\\S+)").matcher(text);
+        return found.find() ? List.of(found.group(1).split(",", -1)) : List.of();
+    }
+
+    private static StageSpec.Output output(String text) {
+        return new StageSpec.Output(
+                text.replaceAll("[?*!]", ""),
+                text.contains("!") ? QualifiedName.parse("n/out") : null,
+                text.contains("?"),
+                text.contains("*"));
+    }
+
+    /** Starts an instance. All keys share one hash, and differ only in their checks. */
+    void trigger(long key) {
+        long offset = view().head();
+        step(
+                new PipelineInput.RangeRead(
+                        ID,
+                        offset,
+                        offset + 1,
+                        List.of(new InputEvent(offset, 1, 0, 0, false, 4, key)),
+                        List.of(bytes("root")),
+                        0));
+    }
+
+    PipelineInput.EventRead event(long offset, long key, String type, long dueMs) {
+        ByteBuffer bytes = bytes(type + offset);
+        return new PipelineInput.EventRead(
+                ID,
+                new InputEvent(offset, 1, 0, dueMs, false, bytes.remaining(), key),
+                type,
+                bytes);
+    }
+
+    void send(long key, String type, long dueMs) {
+        long offset = view().head();
+        step(event(offset, key, type, dueMs));
+        step(new PipelineInput.RangeRead(ID, offset, offset + 1, List.of(), List.of(), 0));
+    }
+
+    void pass(long ms) {
+        now += ms;
+        step(new PipelineInput.EndWaits(ID, now, Long.MAX_VALUE, 100));
+    }
+
+    /** Returns all tasks of a stage that are due. */
+    List<Task> due(String stage) {
+        Worker worker = workers.computeIfAbsent(stage, _ -> join(stage, 0));
+        step(new PipelineInput.WorkerDemands(worker, 100));
+        List<Task> tasks = offer();
+        step(new PipelineInput.WorkerDemands(worker, 0));
+        return tasks;
+    }
+
+    Task task(String stage) {
+        List<Task> tasks = due(stage);
+        assertThat(tasks).as(stage).hasSize(1);
+        return tasks.getFirst();
+    }
+
+    /** Completes the only task of a stage, and returns its inputs without the event. */
+    List<String> run(String stage, int... records) {
+        return done(task(stage), records);
+    }
+
+    /** Completes a task with a number of records for each output; -1 = absent. */
+    List<String> done(Task task, int... records) {
+        List<PipelineEntry.Piece> pieces = new ArrayList<>();
+        List<ByteBuffer> all = new ArrayList<>();
+        int absent = 0;
+        for (int i = 0; i < records.length; i++) {
+            StageSpec.Output output = task.spec().outputs().get(i);
+            absent |= records[i] < 0 ? 1 << i : 0;
+            for (int n = 0; n < records[i]; n++) {
+                all.add(bytes(output.name() + Math.max(n, task.detail().item())));
+                pieces.add(
+                        new PipelineEntry.Piece(
+                                i,
+                                output.stream() == null ? null : TARGET,
+                                all.getLast().remaining()));
+            }
+        }
+        assertThat(
+                        accepts(
+                                new PipelineInput.Produce(
+                                        task.worker(), task.token(), 5, absent, pieces, all)))
+                .isTrue();
+        return task.inputs().stream().skip(1).map(this::read).toList();
+    }
+
+    void reject(Task task) {
+        assertThat(fail(task, new Retry.Never())).isTrue();
+    }
+
+    /** Gives an order, and returns why it does not fit; empty if it is accepted. */
+    String give(Order order, long offset, String stage) {
+        PipelineOutcome outcome =
+                step(new PipelineInput.OrderGiven(order, ID, offset, stage, "me")).outcome();
+        assertThat(outcome).isNotInstanceOf(PipelineOutcome.Refused.class);
+        return outcome instanceof PipelineOutcome.Unfit(String reason) ? reason : "";
+    }
+
+    /** Expects the phase of an instance, followed by the states of its stages. */
+    void expect(long offset, String expected) {
+        seal();
+        byte[] snapshot = snapshot(machine);
+        for (PipelineMachine other :
+                List.of(
+                        machine,
+                        replay(PipelineMachine.create(), 0),
+                        PipelineMachine.restore(ByteBuffer.wrap(snapshot), _ -> {}))) {
+            InstanceView instance = other.view().pipeline(ID).instance(offset);
+            assertThat(
+                            instance.phase()
+                                    + ": "
+                                    + instance.stages().stream()
+                                            .map(stage -> stage.state().name())
+                                            .collect(Collectors.joining(" ")))
+                    .isEqualTo(expected);
+            assertThat(snapshot(other)).isEqualTo(snapshot);
+            assertThat(derived(other)).isEqualTo(derived(machine));
+        }
+    }
+
+    private static List<Object> derived(PipelineMachine machine) {
+        PipelineView view = machine.view().pipeline(ID);
+        return List.of(
+                machine.neededFrom(),
+                view.counts(),
+                view.flowCounts(),
+                view.heldBytes(),
+                view.historyBytes(),
+                view.waits().nextEndMs());
+    }
+}
