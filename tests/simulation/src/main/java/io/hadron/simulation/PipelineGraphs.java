@@ -113,7 +113,7 @@ final class PipelineGraphs {
         for (StageSpec stage : spec(shape, false).stages()) {
             Map<String, String> outputs = new TreeMap<>();
             stage.outputs()
-                    .forEach(output -> outputs.put(output.name(), output.stream().toString()));
+                    .forEach(output -> outputs.put(output.name(), String.valueOf(output.stream())));
             plans.put(
                     stage.name(),
                     new StagePlan(
