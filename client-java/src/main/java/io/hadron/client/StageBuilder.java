@@ -22,7 +22,8 @@ public interface StageBuilder {
      * Starts the worker. It goes on over leader changes and new revisions, and waits if the
      * pipeline is deleted.
      *
-     * @throws HadronException.NotFound if the pipeline or the stage does not exist
+     * @throws HadronException.NotFound if the pipeline or the stage does not exist, or if the stage
+     *     is a wait
      * @throws IllegalStateException on a thread of the client, which must not wait
      */
     StageWorker handle(StageHandler handler);

@@ -19,6 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * checks their sizes. Thread-safe.
  */
 final class OutputRecords {
+    static final int SINGLE = -1;
+
     private static final List<String> TRACE_HEADERS =
             List.of("traceparent", "tracestate", "ce_traceparent", "ce_tracestate");
     private static final int CLUSTER_DIGITS = 8;
@@ -41,23 +43,40 @@ final class OutputRecords {
                         + cluster.substring(0, Math.min(cluster.length(), CLUSTER_DIGITS));
     }
 
-    /** Returns an output as a batch, or throws the error that a publisher would get. */
-    ByteBuffer write(StageTask task, TaskShape shape, String output, Event given) {
-        int index = shape.getOutputsList().indexOf(output);
-        // An older node names no targets.
-        OutputTarget target =
-                index < shape.getTargetsCount()
-                        ? shape.getTargets(index)
-                        : OutputTarget.newBuilder().setStream("the output " + output).build();
+    /** Older nodes name no targets. */
+    static OutputTarget target(TaskShape shape, int output) {
+        return output < shape.getTargetsCount()
+                ? shape.getTargets(output)
+                : OutputTarget.getDefaultInstance();
+    }
+
+    /**
+     * Returns a record of an output as a batch, or throws the error that a publisher would get.
+     *
+     * @param position in the output's list, or {@link #SINGLE}
+     */
+    ByteBuffer write(StageTask task, TaskShape shape, String output, int position, Event given) {
+        OutputTarget target = target(shape, shape.getOutputsList().indexOf(output));
         RecordRules stream =
-                rules.computeIfAbsent(target.getStream(), name -> new RecordRules(name, lane));
+                rules.computeIfAbsent(
+                        target.getStream().isEmpty() ? "the output " + output : target.getStream(),
+                        name -> new RecordRules(name, lane));
         Event event = traced(given.asCloudEvent(), task.root());
         List<RecordHeader> headers =
                 stream.headersOf(
                         event,
-                        () -> task.instance() + "/" + task.stage() + "." + output + life,
+                        () -> id(task, output, position),
                         event.type() == null ? "" : "/" + task.pipeline() + "/" + task.stage());
         return SingleRecords.write(stream.timeOf(event, target.getRetentionMs()), event, headers);
+    }
+
+    /**
+     * An OutTable stream drops repeated ids, so each item and each record of a list has its own.
+     */
+    private String id(StageTask task, String output, int position) {
+        String stage = task.hasItem() ? task.stage() + "/" + task.index() : task.stage();
+        String record = position == SINGLE ? output : output + "/" + position;
+        return task.instance() + "/" + stage + "." + record + life;
     }
 
     /** Returns a small message with only the headers that outputs inherit from this event. */

@@ -67,15 +67,10 @@ final class PulledTasks extends PullChannel {
             tasks.subList(0, last).forEach(task -> new Offered(task, 0).close());
             buffer.add(new Offered(tasks.get(last), Long.MAX_VALUE));
         } else {
-            tasks.forEach(task -> buffer.add(new Offered(task, bytesOf(task))));
+            tasks.forEach(task -> buffer.add(new Offered(task, task.bytes())));
         }
         oversized = false;
         buffer.pushed(this);
-    }
-
-    private static long bytesOf(StageTask task) {
-        return Arrival.sizeOf(task.root())
-                + task.inputs().values().stream().mapToLong(Arrival::sizeOf).sum();
     }
 
     private final class Offered extends Arrival<StageTask> {
@@ -103,7 +98,7 @@ final class PulledTasks extends PullChannel {
 
         @Override
         protected String name() {
-            return "the task of the instance " + held.task.instance();
+            return "the task of the instance " + ReceivedTask.subject(held.task);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.hadron.client.internal.pipeline;
 
-import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
@@ -9,14 +8,14 @@ import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.topic.TopicRules;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.OutputTarget;
 import io.hadron.proto.wire.TaskHead;
-import io.hadron.proto.wire.TaskOutput;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportKind;
 import io.hadron.proto.wire.TaskShape;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,25 +39,18 @@ final class ReceivedTask implements StageTask {
     private final TaskShape shape;
     private final List<String> outputs;
     private final long timeoutMs;
-    private final Message root;
-    private final Map<String, Message> inputs;
+    private final TaskContents contents;
     private long sinceNanos = System.nanoTime();
     private volatile boolean ended;
 
-    ReceivedTask(
-            StageSession session,
-            TaskHead head,
-            TaskShape shape,
-            Message root,
-            Map<String, Message> inputs) {
+    ReceivedTask(StageSession session, TaskHead head, TaskShape shape, TaskContents contents) {
         this.session = session;
         this.settings = session.worker.settings();
         this.head = head;
         this.shape = shape;
         this.outputs = shape.getOutputsList();
         this.timeoutMs = shape.getTimeoutMs();
-        this.root = root;
-        this.inputs = inputs;
+        this.contents = contents;
     }
 
     @Override
@@ -88,17 +80,57 @@ final class ReceivedTask implements StageTask {
     @Override
     public String idempotencyKey() {
         long id = head.getKeyId() != 0 ? head.getKeyId() : session.pipeline.getId();
-        return pipeline() + "@" + id + "/" + instance() + "/" + stage();
+        return pipeline()
+                + "@"
+                + id
+                + "/"
+                + instance()
+                + "/"
+                + stage()
+                + (hasItem() ? "/" + index() : "");
     }
 
     @Override
     public Message root() {
-        return root;
+        return contents.root();
     }
 
     @Override
     public Map<String, Message> inputs() {
-        return inputs;
+        return contents.inputs();
+    }
+
+    @Override
+    public Map<String, List<Message>> inputLists() {
+        return contents.lists();
+    }
+
+    @Override
+    public Message item() {
+        Message item = contents.item();
+        return item == null ? StageTask.super.item() : item;
+    }
+
+    @Override
+    public int index() {
+        return shape.getEach().isEmpty() ? -1 : head.getIndex();
+    }
+
+    @Override
+    public Optional<Cause> cause() {
+        return head.hasCause()
+                ? Optional.of(new Cause(head.getCause().getStage(), head.getCause().getReason()))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<Output> declaredOutputs() {
+        List<Output> declared = new ArrayList<>(outputs.size());
+        for (int i = 0; i < outputs.size(); i++) {
+            OutputTarget target = OutputRecords.target(shape, i);
+            declared.add(new Output(outputs.get(i), target.getOptional(), target.getMany()));
+        }
+        return Collections.unmodifiableList(declared);
     }
 
     @Override
@@ -128,7 +160,17 @@ final class ReceivedTask implements StageTask {
 
     /** Returns this task without the records that its reports do not need. */
     ReceivedTask withoutContents() {
-        return new ReceivedTask(session, head, shape, OutputRecords.traceOf(root), Map.of());
+        return new ReceivedTask(
+                session, head, shape, TaskContents.only(OutputRecords.traceOf(root())));
+    }
+
+    long bytes() {
+        return contents.bytes();
+    }
+
+    /** Names the instance and the item of a task, for messages. */
+    static String subject(StageTask task) {
+        return task.instance() + (task.hasItem() ? ", item " + task.index() : "");
     }
 
     /** Begins the attempt without waiting. The answer is null, or the refusal. */
@@ -188,39 +230,12 @@ final class ReceivedTask implements StageTask {
     }
 
     private void complete(StageOutcome.Done done, Consumer<@Nullable HadronException> answer) {
-        List<ByteBuffer> payload = new ArrayList<>(outputs.size());
-        List<TaskOutput> heads = new ArrayList<>(outputs.size());
-        long bytes = 0;
+        Completion completion = new Completion(this, shape, session.records, session.maxBytes());
         try {
-            if (done.outputs().size() != outputs.size()
-                    || !done.outputs().keySet().containsAll(outputs)) {
-                throw Failures.of(
-                        ErrorCode.OUTPUTS_MISMATCH,
-                        "the stage declares the outputs "
-                                + outputs
-                                + ", but got "
-                                + done.outputs().keySet());
-            }
-            for (Map.Entry<String, Event> output : done.outputs().entrySet()) {
-                TaskOutput.Builder name = TaskOutput.newBuilder().setName(output.getKey());
-                if (output.getValue().partition() != Event.ANY_PARTITION) {
-                    name.setPartition(output.getValue().partition());
-                }
-                heads.add(name.build());
-                payload.add(session.records.write(this, shape, output.getKey(), output.getValue()));
-                bytes += payload.get(payload.size() - 1).remaining();
-            }
+            completion.write(done);
             done.notices()
                     .forEach(notice ->
                             TopicRules.check(settings.lane(), notice.topic(), notice.event()));
-            if (bytes > session.maxBytes()) {
-                throw Failures.of(
-                        ErrorCode.RECORD_TOO_LARGE,
-                        "the outputs have "
-                                + bytes
-                                + " bytes together, the node's limits.maxBatch is "
-                                + session.maxBytes());
-            }
         } catch (RuntimeException e) {
             answer.accept(Calls.errorOf(e));
             String reason =
@@ -230,12 +245,16 @@ final class ReceivedTask implements StageTask {
             send(last(TaskReportKind.TASK_RETRY, reason), this::answered);
             return;
         }
-        TaskReport report = last(TaskReportKind.TASK_COMPLETE, "").addAllOutputs(heads).build();
+        TaskReport report =
+                last(TaskReportKind.TASK_COMPLETE, "")
+                        .addAllOutputs(completion.heads())
+                        .addAllLists(done.lists().keySet())
+                        .build();
         session.report(
                 new StageSession.Report(
                         this,
                         report,
-                        payload,
+                        completion.payload(),
                         !done.notices().isEmpty(),
                         refusal -> {
                             answer.accept(refusal);
@@ -249,13 +268,14 @@ final class ReceivedTask implements StageTask {
         try {
             settings.topics().get().publish(notice.topic(), notice.event());
         } catch (HadronException e) {
-            settings.reports().report("a notice of " + settings + " for " + instance(), e);
+            settings.reports().report("a notice of " + settings + " for " + subject(this), e);
         }
     }
 
     private void answered(@Nullable HadronException refusal) {
         if (refusal != null) {
-            settings.reports().report("the result of " + settings + " for " + instance(), refusal);
+            settings.reports()
+                    .report("the result of " + settings + " for " + subject(this), refusal);
         }
     }
 

@@ -96,7 +96,12 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     private void reportLate(TimedTask task, String message) {
         settings.reports()
                 .report(
-                        "attempt " + task.attempt() + " at " + settings + " for " + task.instance(),
+                        "attempt "
+                                + task.attempt()
+                                + " at "
+                                + settings
+                                + " for "
+                                + ReceivedTask.subject(task),
                         Failures.of(ErrorCode.STALE_DELIVERY, message));
     }
 
@@ -138,7 +143,7 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
                                     + " at "
                                     + settings
                                     + " for "
-                                    + task.instance(),
+                                    + ReceivedTask.subject(task),
                             e);
             outcome =
                     StageOutcome.retryLater(

@@ -71,6 +71,7 @@ final class StageChannel implements LeaderSeeker.Seeking {
                         .setStage(settings.stage())
                         .setWorker(settings.name())
                         .setWindow(settings.maxInFlight())
+                        .setLists(true)
                         .setPulls(worker.owner.pulls())
                         .build();
         StageSession next =

@@ -1,5 +1,6 @@
 package io.hadron.client.internal.pipeline;
 
+import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
@@ -219,17 +220,34 @@ final class StageChannels {
         if (known != null
                 && withoutStage >= channels.size()
                 && channels.stream().noneMatch(StageChannel::isOpen)) {
-            HadronException why =
-                    Failures.of(
-                            ErrorCode.UNKNOWN_STAGE,
-                            settings.pipeline()
-                                    + " has no stage "
-                                    + settings.stage()
-                                    + "; it has "
-                                    + String.join(", ", known.getStagesList()));
+            HadronException why = noStage(known);
             refuse(why);
             notNow(why);
         }
+    }
+
+    private HadronException noStage(PipelineHead pipeline) {
+        if (pipeline.getWaitsList().contains(settings.stage())) {
+            String message =
+                    "the stage "
+                            + settings.stage()
+                            + " of "
+                            + settings.pipeline()
+                            + " is a wait, which takes no worker";
+            return HadronException.of(
+                    Fault.of(ErrorCode.UNKNOWN_STAGE, message)
+                            .withAdvice(
+                                    "Start no worker for it. A wait ends by its time, or by an event with the instance's key in "
+                                            + pipeline.getInput()
+                                            + "."));
+        }
+        return Failures.of(
+                ErrorCode.UNKNOWN_STAGE,
+                settings.pipeline()
+                        + " has no stage "
+                        + settings.stage()
+                        + "; it has "
+                        + String.join(", ", pipeline.getStagesList()));
     }
 
     /** Asks for no further tasks. Any thread. */

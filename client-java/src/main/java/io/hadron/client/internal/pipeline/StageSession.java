@@ -26,10 +26,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -90,7 +87,7 @@ final class StageSession implements ChannelHandler {
             boolean afterOutputs,
             Consumer<@Nullable HadronException> answer) {
         int bytes() {
-            int bytes = 0;
+            int bytes = header.getSerializedSize();
             for (ByteBuffer output : outputs) {
                 bytes += output.remaining();
             }
@@ -143,7 +140,7 @@ final class StageSession implements ChannelHandler {
         for (TaskHead head : push.getTasksList()) {
             TaskShape shape = push.getShapes(head.getShape());
             if (frame.payloadBytes() == 0) {
-                tasks.add(new ReceivedTask(this, head, shape, emptyRoot(head), Map.of()));
+                tasks.add(new ReceivedTask(this, head, shape, TaskContents.only(emptyRoot(head))));
                 continue;
             }
             Message root =
@@ -152,15 +149,9 @@ final class StageSession implements ChannelHandler {
                             pipeline.getInput(),
                             partition,
                             head.getOffset());
-            Map<String, Message> inputs = new LinkedHashMap<>();
-            for (int i = 0; i < shape.getInputsCount(); i++) {
-                inputs.put(
-                        shape.getInputs(i),
-                        SingleRecords.read(
-                                SingleRecords.next(payload), shape.getInputStreams(i), -1, -1));
-            }
             tasks.add(
-                    new ReceivedTask(this, head, shape, root, Collections.unmodifiableMap(inputs)));
+                    new ReceivedTask(
+                            this, head, shape, TaskContents.read(root, head, shape, payload)));
         }
         worker.owner.run(this, tasks);
     }
