@@ -21,6 +21,7 @@ import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.proto.wire.TaskReportRequest;
 import io.hadron.proto.wire.TaskReportResponse;
+import io.hadron.simulation.sabotage.WorkflowSabotage;
 import io.hadron.simulation.world.CrashPoint;
 import io.hadron.simulation.world.Dice;
 import java.util.List;
@@ -154,7 +155,7 @@ public final class PipelineLink {
         atLeader(leader -> leader.operations().instances(request, link.reply(number)));
     }
 
-    /** Sends an order. Only a success is answered. */
+    /** Sends an order, with its name in place of the operator's. Only a success is answered. */
     public void order(PipelineOrderRequest request, Consumer<PipelineOrderResponse> answer) {
         long number =
                 link.expect((header, _) -> {
@@ -162,6 +163,11 @@ public final class PipelineLink {
                         answer.accept(response);
                     }
                 });
-        atLeader(leader -> leader.operations().order(request, "operator", link.reply(number)));
+        atLeader(leader ->
+                leader.operations()
+                        .order(
+                                WorkflowSabotage.order(broker.bug(), request),
+                                request.getOrder().name(),
+                                link.reply(number)));
     }
 }

@@ -174,7 +174,41 @@ public enum PlantedBug {
     /** An increment begins at the end of the last point, beyond its open intents. */
     BACKUP_FORGETS_INTENTS("B1"),
     /** A restore promotes its streams without their progress. */
-    RESTORE_WITHOUT_PROGRESS("B1");
+    RESTORE_WITHOUT_PROGRESS("B1"),
+    /** A wait begins although its dependency is absent. */
+    SKIP_NOT_PASSED_ON("X1"),
+    /** An output without a stream appears in one. */
+    STREAMLESS_OUTPUT_PUBLISHED("X3"),
+    /** A list that was left out is stored as an empty one. */
+    ABSENT_LIST_IS_EMPTY("X3"),
+    /** A stage does not wait for the items of its predecessor. */
+    JOIN_BEFORE_ITEMS("X1"),
+    /** A join gets the results in the order in which the items ended. */
+    RESULTS_IN_ORDER_OF_COMPLETION("X2"),
+    /** A wait misses the events of its other types. */
+    ONLY_FIRST_TYPE_AWAITED("X4"),
+    /** A sleep ends early. */
+    SLEEP_CUT_SHORT("X4"),
+    /** A wait expires while its event lies unread in the input. */
+    LIMIT_BEFORE_INPUT_IS_READ("X4"),
+    /** Time limits, and the delays of awaited events, end early. */
+    WAITS_END_EARLY("X4"),
+    /** A pipeline that reads on at {@code maxParallel} also runs the instances beyond it. */
+    WAITS_LIFT_MAX_PARALLEL("X1"),
+    /** Only the first stage in {@code onFailure} calls the handler. */
+    ONLY_FIRST_FAILURE_CALLS("X1"),
+    /** Every cancellation is a plain one. */
+    CANCEL_WITHOUT_COMPENSATION("X1"),
+    /** An event starts an instance although its key has an open one. */
+    UNIQUE_IGNORED("X1"),
+    /** A retry ignores {@code --latest}. */
+    RETRY_KEEPS_REVISION("X1"),
+    /** A rerun ignores {@code --latest}. */
+    RERUN_KEEPS_REVISION("X1"),
+    /** A workflow ignores {@code deadLetter}. */
+    WORKFLOW_PARKS_DEAD_LETTERS("X1"),
+    /** A pipeline that finds instances by key does not run them in order. */
+    WAITS_IGNORE_KEY_ORDER("X1");
 
     private final String promises;
 
