@@ -4,11 +4,8 @@ import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.StageFigures;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
@@ -17,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.DoubleBinaryOperator;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -71,82 +66,9 @@ public final class PipelineCollector implements MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
-        Map<Labels, List<PipelineFigures>> pipelines = new HashMap<>();
-        Map<Labels, List<StageFigures>> stages = new HashMap<>();
-        source.get()
-                .forEach((name, parts) -> {
-                    pipelines.put(labels(name), parts);
-                    parts.forEach(part ->
-                            part.getStagesList()
-                                    .forEach(stage ->
-                                            stages.computeIfAbsent(
-                                                            labels(name)
-                                                                    .add("stage", stage.getName()),
-                                                            _ -> new ArrayList<>())
-                                                    .add(stage)));
-                });
-        return MetricSnapshots.of(
-                gauge(
-                        "hadron_pipeline_lag_events",
-                        "Records of the input that a pipeline has not looked at",
-                        pipelines,
-                        PipelineFigures::getLag,
-                        Double::sum),
-                gauge(
-                        "hadron_pipeline_open_instances",
-                        "Instances that have not ended",
-                        pipelines,
-                        PipelineFigures::getOpen,
-                        Double::sum),
-                gauge(
-                        "hadron_pipeline_unplaced_outputs",
-                        "Committed outputs that are not in their streams yet",
-                        pipelines,
-                        PipelineFigures::getUnplaced,
-                        Double::sum),
-                gauge(
-                        "hadron_pipeline_lost_events",
-                        "Offsets that retention deleted before a pipeline had read them",
-                        pipelines,
-                        PipelineFigures::getLost,
-                        Double::sum),
-                gauge(
-                        "hadron_pipeline_unmatched_events",
-                        "Events that matched no trigger of a pipeline",
-                        pipelines,
-                        PipelineFigures::getUnmatched,
-                        Double::sum),
-                gauge(
-                        "hadron_stage_waiting",
-                        "Tasks that wait for a worker or for their back-off",
-                        stages,
-                        StageFigures::getWaiting,
-                        Double::sum),
-                gauge(
-                        "hadron_stage_running",
-                        "Tasks at workers",
-                        stages,
-                        StageFigures::getInFlight,
-                        Double::sum),
-                gauge(
-                        "hadron_stage_parked",
-                        "Instances that are parked at a stage",
-                        stages,
-                        StageFigures::getParked,
-                        Double::sum),
-                gauge(
-                        "hadron_stage_workers",
-                        "Workers of a stage",
-                        stages,
-                        StageFigures::getWorkersCount,
-                        Math::max),
-                gauge(
-                        "hadron_stage_oldest_seconds",
-                        "Time since the oldest unfinished task became ready",
-                        stages,
-                        stage -> stage.getOldestAgeMs() / 1e3,
-                        Math::max),
-                histogram());
+        List<MetricSnapshot> all = new ArrayList<>(PipelineGauges.of(source.get()));
+        all.add(histogram());
+        return new MetricSnapshots(all);
     }
 
     Map<String, List<PipelineFigures>> sample() {
@@ -206,29 +128,6 @@ public final class PipelineCollector implements MultiCollector {
                                 new HashMap<>()));
     }
 
-    private static Labels labels(String pipeline) {
-        int slash = pipeline.indexOf('/');
-        return Labels.of(
-                "namespace",
-                pipeline.substring(0, slash),
-                "pipeline",
-                pipeline.substring(slash + 1));
-    }
-
-    private static <T> MetricSnapshot gauge(
-            String name,
-            String help,
-            Map<Labels, List<T>> parts,
-            ToDoubleFunction<T> figure,
-            DoubleBinaryOperator join) {
-        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-        parts.forEach((labels, each) ->
-                gauge.dataPoint(
-                        new GaugeDataPointSnapshot(
-                                each.stream().mapToDouble(figure).reduce(0, join), labels, null)));
-        return gauge.build();
-    }
-
     private MetricSnapshot histogram() {
         HistogramSnapshot.Builder histogram =
                 HistogramSnapshot.builder()
@@ -245,7 +144,7 @@ public final class PipelineCollector implements MultiCollector {
                                                         .toArray()))
                                 .sum(counts.get(SECONDS.length) / 1e3)
                                 .labels(
-                                        labels(attempts.pipeline)
+                                        PipelineGauges.labels(attempts.pipeline)
                                                 .add("stage", attempts.stage)
                                                 .add("outcome", attempts.done ? "done" : "failed"))
                                 .build()));

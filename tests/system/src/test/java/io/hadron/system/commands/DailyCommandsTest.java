@@ -183,12 +183,12 @@ class DailyCommandsTest {
         String files =
                 Files.readString(Path.of("../../deploy/prometheus/alerts.yaml"))
                         + Files.readString(Path.of("../../deploy/grafana/hadron.json"));
-        // A single node has no peers. PipelinesTest checks the metrics of stages, TlsNodeTest those
-        // of a secured node, LinkTest those of mirrors.
+        // A single node has no peers. PipelineGaugesTest checks the metrics of stages, TlsNodeTest
+        // those of a secured node, LinkTest those of mirrors.
         assertThat(metrics().lines().map(line -> line.split("[ {]")[0]).distinct())
                 .containsAll(
                         Pattern.compile(
-                                        "hadron_(?!peer_up|tls_|auth_stale|mirror_|stage_parked)\\w+")
+                                        "hadron_(?!peer_up|tls_|auth_stale|mirror_|stage_|pipeline_)\\w+")
                                 .matcher(files)
                                 .results()
                                 .map(MatchResult::group)
