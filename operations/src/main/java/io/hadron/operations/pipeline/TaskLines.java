@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.StageOutcome;
@@ -16,6 +17,7 @@ import io.hadron.operations.data.RecordJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,19 @@ public final class TaskLines {
         node.set("root", records.of(task.root()));
         ObjectNode inputs = node.putObject("inputs");
         task.inputs().forEach((name, input) -> inputs.set(name, records.of(input)));
+        for (var list : task.inputLists().entrySet()) {
+            ArrayNode array = inputs.putArray(list.getKey());
+            list.getValue().forEach(input -> array.add(records.of(input)));
+        }
+        if (task.hasItem()) {
+            node.put("index", task.index()).set("item", records.of(task.item()));
+        }
+        task.cause()
+                .ifPresent(cause ->
+                        node.putObject("cause")
+                                .put("cancelled", cause.cancelled())
+                                .put("stage", cause.stage())
+                                .put("reason", cause.reason()));
         return node;
     }
 
@@ -179,10 +194,7 @@ public final class TaskLines {
         }
         StageOutcome.Done done = StageOutcome.done();
         for (Map.Entry<String, JsonNode> output : node.path("outputs").properties()) {
-            done =
-                    done.output(
-                            output.getKey(),
-                            event("the output " + output.getKey(), output.getValue()));
+            done = withOutput(done, output.getKey(), output.getValue());
         }
         for (JsonNode notice : node.path("notices")) {
             if (!notice.path("topic").isTextual()) {
@@ -194,6 +206,23 @@ public final class TaskLines {
                             event("a notice", ((ObjectNode) notice.deepCopy()).without("topic")));
         }
         return done;
+    }
+
+    private static StageOutcome.Done withOutput(
+            StageOutcome.Done done, String name, JsonNode output) {
+        String what = "the output " + name;
+        if (output.isNull()) {
+            // A misspelt lookup in a script yields null, which must not choose a branch.
+            throw new IllegalArgumentException(
+                    what
+                            + " must be a record, not null; leave an absent output out, and write an empty list as []");
+        }
+        if (!output.isArray()) {
+            return done.output(name, event(what, output));
+        }
+        List<Event> list = new ArrayList<>();
+        output.forEach(record -> list.add(event(what + "[" + list.size() + "]", record)));
+        return done.outputs(name, list);
     }
 
     /** Converts a record; {@code what} names it in a failure. */

@@ -96,6 +96,7 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
                 "warning: attempt "
                         + task.attempt()
                         + " for "
+                        + (task.hasItem() ? "item " + task.index() + " of " : "")
                         + task.instance()
                         + " failed: "
                         + failure.replaceAll("\\p{Cc}", " "));
