@@ -1,14 +1,12 @@
 package io.hadron.cli.pipeline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronClient;
-import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
@@ -16,6 +14,7 @@ import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.pipeline.InstanceChoice;
+import io.hadron.operations.pipeline.InstanceOrders;
 import io.hadron.operations.pipeline.PipelineOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,8 @@ import picocli.CommandLine.Parameters;
         description = "Show and steer pipelines, and work on their stages.",
         subcommands = {
             PipelineCommand.ListPipelines.class,
-            PipelineCommand.Instances.class,
+            InstancesCommand.Instances.class,
+            InstancesCommand.Find.class,
             PipelineCommand.Show.class,
             PipelineCommand.Retry.class,
             PipelineCommand.Rerun.class,
@@ -81,56 +81,6 @@ public final class PipelineCommand {
         }
 
         abstract int run(Session session, String name) throws Exception;
-    }
-
-    @Command(
-            name = "instances",
-            description = "List the open instances, and the ended ones that are kept.")
-    static final class Instances extends OfPipeline {
-        private static final Table TABLE =
-                new Table(
-                        Column.text("INSTANCE", "id"),
-                        Column.text("STATE", "state"),
-                        Column.text("AT", "at"),
-                        Column.text("KEY", "key"),
-                        Column.text("TYPE", "type"),
-                        Column.millis("AGE", "ageMs"),
-                        Column.text("LAST FAILURE", "reason"));
-
-        @Option(names = "--parked", description = "Only those with a parked stage.")
-        private boolean parked;
-
-        @Option(names = "--open", description = "Only those that have not ended.")
-        private boolean open;
-
-        @Option(names = "--stage", paramLabel = "STAGE", description = "Only those at this stage.")
-        private String stage = "";
-
-        @Option(names = "--key", paramLabel = "KEY", description = "Only those of this key.")
-        private @Nullable String key;
-
-        @Option(
-                names = "--reason",
-                paramLabel = "TEXT",
-                description =
-                        "Only those whose last failure has exactly this text, the newest first.")
-        private @Nullable String reason;
-
-        @Option(names = "--newest", description = "The newest of all partitions first.")
-        private boolean newest;
-
-        @Option(
-                names = "--limit",
-                paramLabel = "N",
-                description = "At most this many (default: 1000).")
-        private int limit = InstanceFilter.ALL.limit();
-
-        @Override
-        int run(Session session, String name) {
-            InstanceFilter filter = new InstanceFilter(parked, open, stage, key, limit);
-            return session.print(
-                    PipelineOperations.instances(session, name, filter, newest, reason), TABLE);
-        }
     }
 
     @Command(
@@ -207,9 +157,15 @@ public final class PipelineCommand {
 
     @Command(name = "retry", description = "Give parked stages all their attempts again.")
     static final class Retry extends OfInstances {
+        @Option(names = "--latest", description = "Use the newest revision of the pipeline.")
+        private boolean latest;
+
         @Override
         int run(Session session, String name) {
-            return print(session, PipelineOperations.retry(session, name, choice(name)), "retried");
+            return print(
+                    session,
+                    new InstanceOrders(session, name).retry(choice(name), latest),
+                    "retried");
         }
     }
 
@@ -220,13 +176,21 @@ public final class PipelineCommand {
                 description = "Do not ask.")
         private boolean yes;
 
+        @Option(
+                names = "--compensate",
+                description = "Let running attempts end, then run the onFailure stages.")
+        private boolean compensate;
+
         @Override
         int run(Session session, String name) {
             InstanceChoice choice = choice(name);
             if (choice instanceof InstanceChoice.Parked) {
                 Confirmation.ask(session, yes, "Cancel the parked instances of " + name + "?");
             }
-            return print(session, PipelineOperations.cancel(session, name, choice), "cancelled");
+            return print(
+                    session,
+                    new InstanceOrders(session, name).cancel(choice, compensate),
+                    "cancelled");
         }
     }
 
@@ -244,11 +208,14 @@ public final class PipelineCommand {
                 description = "Only this stage and those after it.")
         private String from = "";
 
+        @Option(names = "--latest", description = "Use the newest revision of the pipeline.")
+        private boolean latest;
+
         @Override
         int run(Session session, String name) {
             session.output()
                     .object(
-                            PipelineOperations.rerun(session, name, id, from),
+                            new InstanceOrders(session, name).rerun(id, from, latest),
                             run -> "Started " + name + " " + run.path("id").asText() + ".\n");
             return ExitCode.OK;
         }

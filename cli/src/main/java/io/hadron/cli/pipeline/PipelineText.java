@@ -6,27 +6,10 @@ import io.hadron.cli.output.Table;
 import io.hadron.operations.Figures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The figures of a pipeline as text for people. */
 public final class PipelineText {
-    private static final Table STAGES =
-            new Table(
-                    Column.text("STAGE", "name"),
-                    Column.number("WAITING", "waiting"),
-                    Column.number("IN FLIGHT", "inFlight"),
-                    Column.number("PARKED", "parked"),
-                    Column.number("DONE", "done"),
-                    Column.number("FAILED", "failed"),
-                    new Column(
-                            "WORKERS", row -> Integer.toString(row.path("workers").size()), true),
-                    new Column(
-                            "OLDEST",
-                            row ->
-                                    row.path("waiting").asLong() + row.path("inFlight").asLong()
-                                                    == 0
-                                            ? "-"
-                                            : Figures.age(row.path("oldestMs").asLong()),
-                            true));
 
     private PipelineText() {}
 
@@ -42,22 +25,27 @@ public final class PipelineText {
                                 + node.path("revision").asText()
                                 + "\n");
         out.append(count(node, "running"))
-                .append(" running, ")
+                .append(" running")
+                .append(ifAny(node, "waiting", "waiting"))
+                .append(", ")
                 .append(count(node, "parked"))
                 .append(" parked, ")
                 .append(count(node, "open"))
                 .append(" open, ")
                 .append(count(node, "done"))
                 .append(" done")
+                .append(ifAny(node, "compensated", "compensated"))
                 .append(ifAny(node, "cancelled", "cancelled"))
                 .append(ifAny(node, "deadLettered", "dead-lettered"))
                 .append(ifAny(node, "lag", "not read yet"))
                 .append(ifAny(node, "lost", "lost to retention"))
                 .append(ifAny(node, "unmatched", "matched no trigger"))
+                .append(ifAny(node, "duplicates", "ignored as duplicate"))
+                .append(ifAny(node, "unclaimed", "unclaimed by any wait"))
                 .append('\n');
         List<JsonNode> stages = new ArrayList<>();
         node.path("stages").forEach(stages::add);
-        out.append(STAGES.render(stages));
+        out.append(table(stages).render(stages));
         node.path("problems")
                 .forEach(problem ->
                         out.append("Problem: ")
@@ -86,6 +74,45 @@ public final class PipelineText {
             out.append("Next: hadron pipeline instances ").append(name).append(" --parked\n");
         }
         return out.toString();
+    }
+
+    /** Columns of workflows appear only where they apply. */
+    private static Table table(List<JsonNode> stages) {
+        List<Column> columns = new ArrayList<>();
+        columns.add(Column.text("STAGE", "name"));
+        columns.add(ofTasks("WAITING", row -> count(row, "waiting")));
+        columns.add(ofTasks("IN FLIGHT", row -> count(row, "inFlight")));
+        if (stages.stream().anyMatch(PipelineText::waits)) {
+            columns.add(
+                    new Column("AWAITING", row -> waits(row) ? count(row, "awaiting") : "-", true));
+        }
+        columns.add(Column.number("PARKED", "parked"));
+        columns.add(Column.number("DONE", "done"));
+        if (stages.stream().anyMatch(row -> row.path("skipped").asLong() > 0)) {
+            columns.add(Column.number("SKIPPED", "skipped"));
+        }
+        columns.add(Column.number("FAILED", "failed"));
+        columns.add(ofTasks("WORKERS", row -> Integer.toString(row.path("workers").size())));
+        columns.add(
+                ofTasks(
+                        "OLDEST",
+                        row -> hasTasks(row) ? Figures.age(row.path("oldestMs").asLong()) : "-"));
+        return new Table(columns.toArray(Column[]::new));
+    }
+
+    private static Column ofTasks(String title, Function<JsonNode, String> cell) {
+        return new Column(
+                title,
+                row -> row.path("wait").asBoolean() && !hasTasks(row) ? "-" : cell.apply(row),
+                true);
+    }
+
+    private static boolean waits(JsonNode stage) {
+        return stage.path("wait").asBoolean() || stage.path("awaiting").asLong() > 0;
+    }
+
+    private static boolean hasTasks(JsonNode stage) {
+        return stage.path("waiting").asLong() + stage.path("inFlight").asLong() > 0;
     }
 
     private static String count(JsonNode node, String field) {

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells in a few lines what has happened to an instance, who did it, and what it waits for. */
 public final class Timeline {
+    private static final DateTimeFormatter LIMIT =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+
     private final String pipeline;
     private final InstanceInfo info;
     private final @Nullable PipelineInfo figures;
@@ -41,7 +44,12 @@ public final class Timeline {
                                 today ? "HH:mm:ss.SSS" : "yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT)
                         .withZone(zone);
         this.width =
-                info.stages().stream().mapToInt(stage -> stage.name().length()).max().orElse(0);
+                Stream.concat(
+                                info.stages().stream().map(InstanceInfo.Stage::name),
+                                info.timeline().stream().map(Timeline::label))
+                        .mapToInt(String::length)
+                        .max()
+                        .orElse(0);
     }
 
     /**
@@ -60,39 +68,27 @@ public final class Timeline {
         for (InstanceInfo.Step step : info.timeline()) {
             Integer before =
                     step.kind().equals("FAILED")
-                            ? attempts.put(step.stage(), step.attempt())
-                            : attempts.remove(step.stage());
+                            ? attempts.put(label(step), step.attempt())
+                            : attempts.remove(label(step));
             int skipped = before == null ? 0 : step.attempt() - before - 1;
             line(
                     step.at(),
-                    step.stage(),
-                    words(step)
+                    label(step),
+                    new StepText(info).of(step)
                             + (step.kind().equals("FAILED") && skipped > 0
                                     ? "   (" + skipped + " more before it)"
                                     : ""));
         }
         waits();
-        if (figures != null) {
-            figures.problems()
-                    .forEach(problem ->
-                            out.append("Problem: ").append(Table.oneLine(problem)).append('\n'));
-        }
-        if (parked) {
-            boolean oversize =
-                    info.timeline().stream()
-                            .anyMatch(step ->
-                                    step.kind().equals("PARKED")
-                                            && step.text().endsWith("can only be cancelled"));
-            out.append(oversize ? "Next: hadron pipeline cancel " : "Next: hadron pipeline retry ")
-                    .append(pipeline)
-                    .append(' ')
-                    .append(info.id())
-                    .append('\n');
-        }
-        if (figures != null && figures.paused()) {
-            out.append("Paused: hadron pipeline resume ").append(pipeline).append('\n');
-        }
+        info.stages().forEach(this::present);
+        new InstanceAdvice(pipeline, info, figures)
+                .lines()
+                .forEach(advice -> out.append(advice).append('\n'));
         return out.toString();
+    }
+
+    private static String label(InstanceInfo.Step step) {
+        return step.index() == null ? step.stage() : step.stage() + "[" + step.index() + "]";
     }
 
     private String head(boolean parked) {
@@ -115,66 +111,12 @@ public final class Timeline {
                 + "  "
                 + (parked ? "PARKED" : info.state())
                 + (Stages.at(info).isEmpty() ? "" : " at " + String.join(", ", Stages.at(info)))
+                + (info.cancelling() && info.ended() == null ? ", cancelling" : "")
                 + (about.isEmpty() ? "" : "  " + String.join(", ", about))
                 + "  revision "
                 + info.revision()
                 + (info.ended() == null ? "  open " : "  took ")
                 + Figures.age(Duration.between(info.started(), end).toMillis());
-    }
-
-    private String words(InstanceInfo.Step step) {
-        String took = Figures.age(step.took().toMillis());
-        return switch (step.kind()) {
-            case "DONE" ->
-                    "done in "
-                            + took
-                            + " by "
-                            + step.who()
-                            + (step.attempt() > 1 ? ", attempt " + step.attempt() : "")
-                            + outputs(step);
-            case "FAILED" ->
-                    "attempt "
-                            + step.attempt()
-                            + " by "
-                            + step.who()
-                            + ", "
-                            + took
-                            + "  \""
-                            + step.text()
-                            + "\"";
-            case "PARKED" -> step.text().isEmpty() ? "parked" : "parked: " + step.text();
-            case "RETRIED" -> "retried by " + step.who();
-            case "CANCELLED" -> "cancelled by " + step.who();
-            case "RERUN" -> "run " + step.attempt() + " ordered by " + step.who();
-            case "DEAD_LETTERED" -> "given up; the event goes to " + step.text();
-            default -> step.kind() + " " + step.text();
-        };
-    }
-
-    /** Only the places of the last completion are kept. */
-    private String outputs(InstanceInfo.Step step) {
-        int last = -1;
-        for (int i = 0; i < info.timeline().size(); i++) {
-            InstanceInfo.Step other = info.timeline().get(i);
-            last = other.kind().equals("DONE") && other.stage().equals(step.stage()) ? i : last;
-        }
-        if (info.timeline().indexOf(step) != last) {
-            return "";
-        }
-        return info.stages().stream()
-                .filter(stage -> stage.name().equals(step.stage()))
-                .flatMap(stage -> stage.outputs().stream())
-                .map(output ->
-                        "  -> "
-                                + output.name()
-                                + " "
-                                + output.stream()
-                                + "/"
-                                + output.partition()
-                                + (output.offset() >= 0
-                                        ? "/" + output.offset()
-                                        : output.placed() ? "" : " (on its way)"))
-                .collect(Collectors.joining());
     }
 
     private void waits() {
@@ -188,19 +130,68 @@ public final class Timeline {
             case "QUEUED" -> line(null, "", "waits until fewer than maxParallel instances run");
             default -> {}
         }
-        for (InstanceInfo.Stage stage :
-                info.ended() == null ? info.stages() : List.<InstanceInfo.Stage>of()) {
-            if (stage.state().equals("RUNNING")) {
-                line(
-                        stage.at(),
-                        stage.name(),
-                        "attempt " + stage.attempts() + " is running at " + stage.worker());
-            } else if (stage.state().equals("READY")) {
-                line(null, stage.name(), ready(stage));
-            } else if (!stage.waitsFor().isEmpty()) {
-                line(null, stage.name(), "waits for " + String.join(", ", stage.waitsFor()));
-            }
+    }
+
+    /** Adds the state of a stage, unless the steps tell all of it. */
+    private void present(InstanceInfo.Stage stage) {
+        String state =
+                switch (stage.state()) {
+                    case "SKIPPED", "STOPPED" ->
+                            stage.state().toLowerCase(Locale.ROOT)
+                                    + (stage.detail().isEmpty() ? "" : ": " + stage.detail());
+                    default -> info.ended() == null ? open(stage) : "";
+                };
+        InstanceInfo.Items items = stage.items();
+        if (items != null && !stage.state().equals("DONE")) {
+            line(
+                    null,
+                    stage.name(),
+                    Figures.count(items.done())
+                            + " of "
+                            + StepText.counted(items.total(), "item")
+                            + " done"
+                            + (items.givenUp() > 0
+                                    ? ", " + Figures.count(items.givenUp()) + " given up"
+                                    : "")
+                            + (state.isEmpty() ? "" : "; " + state)
+                            + StepText.outputs(stage));
+        } else if (!state.isEmpty()) {
+            line(stage.state().equals("RUNNING") ? stage.at() : null, stage.name(), state);
         }
+    }
+
+    private String open(InstanceInfo.Stage stage) {
+        return switch (stage.state()) {
+            case "RUNNING" ->
+                    (stage.items() == null ? "attempt " + stage.attempts() : "an item")
+                            + " is running at "
+                            + stage.worker();
+            case "READY" -> ready(stage);
+            case "WAITING" -> waiting(stage);
+            default ->
+                    stage.detail().isEmpty() && !stage.waitsFor().isEmpty()
+                            ? "waits for " + String.join(", ", stage.waitsFor())
+                            : stage.detail();
+        };
+    }
+
+    private String waiting(InstanceInfo.Stage stage) {
+        String what =
+                stage.awaits().isEmpty()
+                        ? "sleeps"
+                        : "waits for the event " + String.join(" or ", stage.awaits());
+        Instant limit = stage.at();
+        if (limit == null) {
+            return what + ", without a time limit";
+        }
+        return what
+                + " until "
+                + LIMIT.format(limit.atZone(clock.getZone()))
+                + (limit.isAfter(info.now())
+                        ? " ("
+                                + Figures.age(Duration.between(info.now(), limit).toMillis())
+                                + " left)"
+                        : " (over once the pipeline has read its input)");
     }
 
     private String ready(InstanceInfo.Stage stage) {

@@ -160,9 +160,14 @@ final class FlowFindings {
         String object = "Pipeline/" + pipeline.name();
         String subject = "The stage " + stage.name() + " of " + pipeline.name() + " has ";
         if (stage.parked() > 0) {
+            // An each stage counts its items.
+            String unit =
+                    stage.parked() > pipeline.instances().parked()
+                            ? "parked item"
+                            : "parked instance";
             found.add(
                     Kind.PARKED_STAGE
-                            .at(object, subject + counted(stage.parked(), "parked instance") + ".")
+                            .at(object, subject + counted(stage.parked(), unit) + ".")
                             .advise(
                                     "Read the reasons, remove their cause, then retry or cancel.",
                                     "hadron pipeline instances "

@@ -30,20 +30,27 @@ final class InstanceJson {
                 .put("ageMs", Duration.between(info.started(), info.now()).toMillis())
                 .put("reason", Stages.reason(info, ""))
                 .put("behind", info.behind())
-                .put("delayedUntil", text(info.delayedUntil()));
+                .put("delayedUntil", text(info.delayedUntil()))
+                .put("cancelling", info.cancelling());
     }
 
     static ObjectNode whole(String pipeline, InstanceInfo info) {
         ObjectNode node = row(pipeline, info);
         ArrayNode stages = node.putArray("stages");
         for (InstanceInfo.Stage stage : info.stages()) {
+            InstanceInfo.Items items = stage.items();
             ObjectNode row =
                     stages.addObject()
                             .put("name", stage.name())
                             .put("state", stage.state())
                             .put("attempts", stage.attempts())
                             .put("at", text(stage.at()))
-                            .put("worker", stage.worker());
+                            .put("worker", stage.worker())
+                            .put("detail", stage.detail())
+                            .put("items", items == null ? null : Integer.valueOf(items.total()))
+                            .put("itemsDone", items == null ? 0 : items.done())
+                            .put("itemsGivenUp", items == null ? 0 : items.givenUp());
+            stage.awaits().forEach(row.putArray("awaits")::add);
             stage.waitsFor().forEach(row.putArray("waitsFor")::add);
             ArrayNode outputs = row.putArray("outputs");
             stage.outputs()
@@ -53,7 +60,8 @@ final class InstanceJson {
                                     .put("stream", output.stream())
                                     .put("partition", output.partition())
                                     .put("offset", output.offset())
-                                    .put("placed", output.placed()));
+                                    .put("placed", output.placed())
+                                    .put("count", output.count()));
         }
         ArrayNode timeline = node.putArray("timeline");
         info.timeline()
@@ -65,7 +73,8 @@ final class InstanceJson {
                                 .put("attempt", step.attempt())
                                 .put("tookMs", step.took().toMillis())
                                 .put("who", step.who())
-                                .put("text", step.text()));
+                                .put("text", step.text())
+                                .put("index", step.index()));
         return node;
     }
 

@@ -30,7 +30,11 @@ public final class PipelineJson {
                         .put("deadLettered", instances.deadLettered())
                         .put("lost", instances.lost())
                         .put("unmatched", instances.unmatched())
-                        .put("unplaced", info.unplaced());
+                        .put("unplaced", info.unplaced())
+                        .put("waiting", instances.waiting())
+                        .put("compensated", instances.compensated())
+                        .put("duplicates", instances.duplicates())
+                        .put("unclaimed", instances.unclaimed());
         ArrayNode stages = node.putArray("stages");
         for (PipelineInfo.Stage stage : info.stages()) {
             ObjectNode row =
@@ -42,7 +46,10 @@ public final class PipelineJson {
                             .put("parked", stage.parked())
                             .put("done", stage.done())
                             .put("failed", stage.failed())
-                            .put("oldestMs", stage.oldest().toMillis());
+                            .put("oldestMs", stage.oldest().toMillis())
+                            .put("wait", stage.isWait())
+                            .put("awaiting", stage.awaiting())
+                            .put("skipped", stage.skipped());
             stage.workers().forEach(row.putArray("workers")::add);
         }
         info.problems().forEach(node.putArray("problems")::add);

@@ -2,6 +2,7 @@ package io.hadron.operations.pipeline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
+import io.hadron.client.admin.FoundInstances;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.ObjectRef;
@@ -14,10 +15,9 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Report;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Shows and steers pipelines and their instances. */
+/** Shows pipelines and their instances, and pauses pipelines. */
 public final class PipelineOperations {
 
     private PipelineOperations() {}
@@ -60,10 +60,7 @@ public final class PipelineOperations {
             InstanceFilter filter,
             boolean newest,
             @Nullable String reason) {
-        int limit = filter.limit();
-        if (limit < 1 || limit == Integer.MAX_VALUE) {
-            throw OperationFailure.usage("--limit is out of range", "for instance --limit 100");
-        }
+        int limit = limit(filter);
         InstanceFilter oneMore =
                 new InstanceFilter(
                         filter.parked(), filter.open(), filter.stage(), filter.key(), limit + 1);
@@ -73,15 +70,51 @@ public final class PipelineOperations {
                         : call.admin().pipelines().instances(name, oneMore);
         List<ObjectNode> rows =
                 found.stream().limit(limit).map(info -> InstanceJson.row(name, info)).toList();
-        if (found.size() <= limit) {
-            return Report.of(rows);
+        return cut(rows, found.size() > limit, limit);
+    }
+
+    /**
+     * Lists the instances of the filter's key in all pipelines, the newest first.
+     *
+     * @param namespace empty = all
+     * @param reason the exact text of their last failure; null = any
+     */
+    public static Report<List<ObjectNode>> find(
+            Call call, String namespace, InstanceFilter filter, @Nullable String reason) {
+        int limit = limit(filter);
+        FoundInstances found = call.admin().pipelines().find(namespace, filter);
+        List<ObjectNode> rows =
+                found.matches().stream()
+                        .filter(match ->
+                                reason == null
+                                        || Stages.hasReason(
+                                                match.instance(), filter.stage(), reason))
+                        .map(match -> InstanceJson.row(match.pipeline(), match.instance()))
+                        .toList();
+        return cut(rows, found.more(), limit)
+                .withNoteIf(
+                        !found.forbidden().isEmpty(),
+                        "warning: not searched, because you may not consume their input: "
+                                + String.join(", ", found.forbidden().keySet()))
+                .withNoteIf(
+                        rows.isEmpty() && found.isComplete(),
+                        "No instance matches. An event that is not read yet has none, and ended ones are kept only up to the pipeline's history.");
+    }
+
+    private static int limit(InstanceFilter filter) {
+        if (filter.limit() < 1 || filter.limit() == Integer.MAX_VALUE) {
+            throw OperationFailure.usage("--limit is out of range", "for instance --limit 100");
         }
-        return Report.of(
-                rows,
-                List.of(
+        return filter.limit();
+    }
+
+    private static Report<List<ObjectNode>> cut(List<ObjectNode> rows, boolean more, int limit) {
+        return Report.of(rows)
+                .withNoteIf(
+                        more,
                         "There are more than "
                                 + Figures.count(limit)
-                                + "; raise --limit, or narrow the list."));
+                                + "; raise --limit, or narrow the list.");
     }
 
     /** Counts the instances that are parked at a stage by their reasons; empty = at any stage. */
@@ -113,113 +146,6 @@ public final class PipelineOperations {
     /** Returns an instance with its stages and its timeline. */
     public static ObjectNode instance(Call call, String name, String id) {
         return InstanceJson.whole(name, call.admin().pipelines().instance(name, id));
-    }
-
-    /** Gives parked stages all their attempts again. */
-    public static Report<ObjectNode> retry(Call call, String name, InstanceChoice choice) {
-        return switch (choice) {
-            case InstanceChoice.Parked(String stage) ->
-                    parked(
-                            call,
-                            name,
-                            "retried",
-                            call.admin().pipelines().retryParked(name, stage));
-            case InstanceChoice.Named(List<String> ids) ->
-                    each(call, name, "retried", ids, id -> retryOne(call, name, id));
-            case InstanceChoice.ParkedFor chosen ->
-                    Report.of(
-                            about(name)
-                                    .put(
-                                            "retried",
-                                            new InstanceSearch(call, name)
-                                                    .change(
-                                                            chosen,
-                                                            id ->
-                                                                    call.admin()
-                                                                            .pipelines()
-                                                                            .retry(name, id))));
-        };
-    }
-
-    private static void retryOne(Call call, String name, String id) {
-        if (!call.admin().pipelines().retry(name, id)) {
-            throw OperationFailure.failed(
-                    name + " " + id + " is not parked", "hadron pipeline show " + name + " " + id);
-        }
-    }
-
-    public static Report<ObjectNode> cancel(Call call, String name, InstanceChoice choice) {
-        return switch (choice) {
-            case InstanceChoice.Parked(String stage) ->
-                    parked(
-                            call,
-                            name,
-                            "cancelled",
-                            call.admin().pipelines().cancelParked(name, stage));
-            case InstanceChoice.Named(List<String> ids) ->
-                    each(
-                            call,
-                            name,
-                            "cancelled",
-                            ids,
-                            id -> call.admin().pipelines().cancel(name, id));
-            case InstanceChoice.ParkedFor chosen ->
-                    Report.of(
-                            about(name)
-                                    .put(
-                                            "cancelled",
-                                            new InstanceSearch(call, name)
-                                                    .change(
-                                                            chosen,
-                                                            id -> {
-                                                                call.admin()
-                                                                        .pipelines()
-                                                                        .cancel(name, id);
-                                                                return true;
-                                                            })));
-        };
-    }
-
-    private static Report<ObjectNode> parked(Call call, String name, String verb, long changed) {
-        if (changed == 0 && call.admin().pipelines().describe(name).instances().parked() > 0) {
-            call.say(
-                    "The parked instances are at other stages, or can only be cancelled: hadron pipeline instances "
-                            + name
-                            + " --parked");
-        }
-        return Report.of(about(name).put(verb, changed));
-    }
-
-    /** An instance that cannot be changed does not stop the others. Throws if none is changed. */
-    private static Report<ObjectNode> each(
-            Call call, String name, String verb, List<String> ids, Consumer<String> change) {
-        long changed = 0;
-        RuntimeException failure = null;
-        for (String id : ids) {
-            try {
-                change.accept(id);
-                changed++;
-            } catch (HadronException.NotFound
-                    | HadronException.Conflict
-                    | HadronException.Invalid
-                    | OperationFailure e) {
-                if (failure != null) {
-                    call.say("error: " + failure.getMessage());
-                }
-                failure = e;
-            }
-        }
-        if (failure != null && changed == 0) {
-            throw failure;
-        }
-        Report<ObjectNode> report = Report.of(about(name).put(verb, changed));
-        return failure == null ? report : report.withFailure(failure);
-    }
-
-    /** Runs an ended instance again from a stage; empty = all stages. */
-    public static ObjectNode rerun(Call call, String name, String id, String from) {
-        String run = call.admin().pipelines().rerun(name, id, from);
-        return about(name).put("id", run);
     }
 
     public static ObjectNode pause(Call call, String name) {

@@ -6,17 +6,36 @@ import java.util.Set;
 
 /** Finds the stages at which an instance stands. */
 public final class Stages {
+    private static final Set<String> FAILURES = Set.of("FAILED", "PARKED", "GIVEN_UP");
 
     private Stages() {}
 
+    /** Returns the stages that are parked, or that run on beside a parked item. */
     public static List<String> parked(InstanceInfo info) {
-        return stagesIn(info, Set.of("PARKED"));
+        return info.stages().stream()
+                .filter(stage -> stage.state().equals("PARKED") || hasParkedItem(info, stage))
+                .map(InstanceInfo.Stage::name)
+                .toList();
     }
 
-    /** Returns the parked stages, or else the stages that are ready or running. */
+    /** The count of given-up items includes those that are left to an onFailure stage. */
+    private static boolean hasParkedItem(InstanceInfo info, InstanceInfo.Stage stage) {
+        InstanceInfo.Items items = stage.items();
+        return info.ended() == null
+                && items != null
+                && items.givenUp() > 0
+                && info.timeline().reversed().stream()
+                        .filter(step -> step.stage().equals(stage.name()))
+                        .map(InstanceInfo.Step::kind)
+                        .filter(kind -> !kind.equals("FAILED"))
+                        .limit(1)
+                        .anyMatch("PARKED"::equals);
+    }
+
+    /** Returns the parked stages, or else the stages that are ready, running or waiting. */
     public static List<String> at(InstanceInfo info) {
         List<String> parked = parked(info);
-        return parked.isEmpty() ? stagesIn(info, Set.of("READY", "RUNNING")) : parked;
+        return parked.isEmpty() ? stagesIn(info, Set.of("READY", "RUNNING", "WAITING")) : parked;
     }
 
     /** Returns the last reason at a stage; empty = at the parked stages, or else at any. */
@@ -28,8 +47,14 @@ public final class Stages {
     }
 
     private static String lastReason(InstanceInfo info, List<String> among) {
+        List<String> parked = parked(info);
         return info.timeline().reversed().stream()
-                .filter(step -> !step.text().isEmpty() && !step.kind().equals("DEAD_LETTERED"))
+                .filter(step -> !step.text().isEmpty() && FAILURES.contains(step.kind()))
+                // Another item of a parked stage may have failed later, and succeeded since.
+                .filter(step ->
+                        step.index() == null
+                                || step.kind().equals("PARKED")
+                                || !parked.contains(step.stage()))
                 .filter(step -> among.isEmpty() || among.contains(step.stage()))
                 .map(InstanceInfo.Step::text)
                 .findFirst()
@@ -42,7 +67,7 @@ public final class Stages {
                         && parked(info).stream().anyMatch(at -> reason(info, at).equals(reason)));
     }
 
-    private static List<String> stagesIn(InstanceInfo info, Set<String> states) {
+    static List<String> stagesIn(InstanceInfo info, Set<String> states) {
         return info.stages().stream()
                 .filter(stage -> states.contains(stage.state()))
                 .map(InstanceInfo.Stage::name)

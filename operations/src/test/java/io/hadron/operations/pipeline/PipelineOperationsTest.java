@@ -43,8 +43,8 @@ class PipelineOperationsTest {
     @Test
     void aMissingInstanceDoesNotStopTheOthers() {
         var report =
-                PipelineOperations.cancel(
-                        call, SHIP, new InstanceChoice.Named(List.of("0/99", first)));
+                new InstanceOrders(call, SHIP)
+                        .cancel(new InstanceChoice.Named(List.of("0/99", first)), false);
         assertThat(report.json().path("cancelled").asInt()).isEqualTo(1);
         assertThat(report.shortfall()).isEqualTo(FailureKind.NOT_FOUND);
         assertThat(PipelineOperations.instance(call, SHIP, first).path("state").asText())
@@ -54,8 +54,8 @@ class PipelineOperationsTest {
     @Test
     void aRetryThatChangesNothingFails() {
         assertThatThrownBy(() ->
-                        PipelineOperations.retry(
-                                call, SHIP, new InstanceChoice.Named(List.of(first))))
+                        new InstanceOrders(call, SHIP)
+                                .retry(new InstanceChoice.Named(List.of(first)), false))
                 .hasMessage("default/ship " + first + " is not parked");
     }
 }

@@ -99,7 +99,7 @@ final class PipelineGauges {
                 sum("hadron_stage_running", "Tasks at workers", stages, StageFigures::getInFlight),
                 sum(
                         "hadron_stage_parked",
-                        "Instances that are parked at a stage",
+                        "Instances or items that are parked at a stage",
                         stages,
                         StageFigures::getParked),
                 max(

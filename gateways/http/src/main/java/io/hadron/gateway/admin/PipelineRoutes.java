@@ -11,6 +11,7 @@ import io.hadron.operations.Call;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.pipeline.InstanceChoice;
+import io.hadron.operations.pipeline.InstanceOrders;
 import io.hadron.operations.pipeline.PipelineOperations;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -40,6 +41,10 @@ final class PipelineRoutes {
             Param.text("instance", "PARTITION/OFFSET of the instance's event, such as 0/42.");
     private static final Param<String> FROM =
             Param.text("from", "Only this stage and those after it.").orElse("");
+    private static final Param<Boolean> LATEST =
+            Param.flag("latest", "Use the newest revision of the pipeline.");
+    private static final Param<Boolean> COMPENSATE =
+            Param.flag("compensate", "Let running attempts end, then run the onFailure stages.");
 
     private PipelineRoutes() {}
 
@@ -58,6 +63,11 @@ final class PipelineRoutes {
                         .params(PARKED, OPEN, STAGE, KEY, REASON, NEWEST, LIMIT)
                         .listing()
                         .handle(PipelineRoutes::instances),
+                Route.get("/instances", "Find the instances of a key in all pipelines.")
+                        .command("pipeline find")
+                        .params(KEY.required(), Param.NAMESPACE, PARKED, OPEN, STAGE, REASON, LIMIT)
+                        .listing()
+                        .handle(PipelineRoutes::find),
                 Route.get(
                                 PIPELINE + "/instances/{partition}/{offset}",
                                 "Show an instance's timeline.")
@@ -65,15 +75,15 @@ final class PipelineRoutes {
                         .handle(PipelineRoutes::show),
                 Route.post(PIPELINE + "/retry", "Give parked stages all their attempts again.")
                         .command("pipeline retry")
-                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON)
+                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON, LATEST)
                         .handle(PipelineRoutes::retry),
                 Route.post(PIPELINE + "/cancel", "End open instances. Their outputs stay.")
                         .command("pipeline cancel")
-                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON)
+                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON, COMPENSATE)
                         .handle(PipelineRoutes::cancel),
                 Route.post(PIPELINE + "/rerun", "Run an ended instance again.")
                         .command("pipeline rerun")
-                        .params(INSTANCE.required(), FROM)
+                        .params(INSTANCE.required(), FROM, LATEST)
                         .handle(PipelineRoutes::rerun),
                 Route.post(PIPELINE + "/pause", "Start no instances and hand out no tasks.")
                         .command("pipeline pause")
@@ -97,22 +107,33 @@ final class PipelineRoutes {
                 new Report<>(one.json().getFirst(), one.notes(), one.shortfall(), one.failure()));
     }
 
-    private static Answer instances(Request request) {
+    private static InstanceFilter filter(Request request) {
         int limit = request.get(LIMIT);
         // The turn of a listing covers the default limit.
         request.charge(Math.max(0, limit - InstanceFilter.ALL.limit()) * INSTANCE_BYTES);
-        InstanceFilter filter =
-                new InstanceFilter(
-                        request.get(PARKED),
-                        request.get(OPEN),
-                        request.get(STAGE),
-                        request.find(KEY),
-                        limit);
+        return new InstanceFilter(
+                request.get(PARKED),
+                request.get(OPEN),
+                request.get(STAGE),
+                request.find(KEY),
+                limit);
+    }
+
+    private static Answer find(Request request) {
+        return Answer.report(
+                PipelineOperations.find(
+                        request,
+                        request.get(Param.NAMESPACE),
+                        filter(request),
+                        request.find(REASON)));
+    }
+
+    private static Answer instances(Request request) {
         return Answer.report(
                 PipelineOperations.instances(
                         request,
                         request.pipeline(),
-                        filter,
+                        filter(request),
                         request.get(NEWEST),
                         request.find(REASON)));
     }
@@ -123,19 +144,21 @@ final class PipelineRoutes {
     }
 
     private static Answer retry(Request request) {
-        return Answer.report(
-                PipelineOperations.retry(request, request.pipeline(), choice(request)));
+        return Answer.report(orders(request).retry(choice(request), request.get(LATEST)));
     }
 
     private static Answer cancel(Request request) {
-        return Answer.report(
-                PipelineOperations.cancel(request, request.pipeline(), choice(request)));
+        return Answer.report(orders(request).cancel(choice(request), request.get(COMPENSATE)));
     }
 
     private static Answer rerun(Request request) {
         return Answer.json(
-                PipelineOperations.rerun(
-                        request, request.pipeline(), request.get(INSTANCE), request.get(FROM)));
+                orders(request)
+                        .rerun(request.get(INSTANCE), request.get(FROM), request.get(LATEST)));
+    }
+
+    private static InstanceOrders orders(Request request) {
+        return new InstanceOrders(request, request.pipeline());
     }
 
     private static InstanceChoice choice(Request request) {

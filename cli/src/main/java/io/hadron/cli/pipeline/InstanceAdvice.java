@@ -1,0 +1,106 @@
+package io.hadron.cli.pipeline;
+
+import io.hadron.cli.output.Table;
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.pipeline.Stages;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lines below a timeline: what holds the instance up, and the commands that move it on.
+ *
+ * @param figures of the pipeline; null = unknown
+ */
+record InstanceAdvice(String pipeline, InstanceInfo info, @Nullable PipelineInfo figures) {
+    /** Nodes cut a key after this many bytes. */
+    private static final int KEY_BYTES = 256;
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        if (figures != null) {
+            figures.problems().forEach(problem -> lines.add("Problem: " + Table.oneLine(problem)));
+        }
+        if (info.ended() != null) {
+            return lines;
+        }
+        for (InstanceInfo.Stage stage : info.stages()) {
+            if (!stage.awaits().isEmpty() && stage.state().equals("WAITING")) {
+                lines.add("To end " + stage.name() + ": " + publish(stage));
+            }
+        }
+        if (!Stages.parked(info).isEmpty()) {
+            addForParked(lines);
+        }
+        if (figures != null && figures.paused()) {
+            lines.add("Paused: hadron pipeline resume " + pipeline);
+        }
+        return lines;
+    }
+
+    private void addForParked(List<String> lines) {
+        if (hasReason("can only be cancelled")) {
+            lines.add("Next: " + command("cancel"));
+            return;
+        }
+        if (info.event().key() == null && hasReason("no event can end this wait")) {
+            lines.add("Publish the event again with a key; a retry fails in the same way.");
+            lines.add("Next: " + command("cancel") + " --compensate");
+            return;
+        }
+        for (InstanceInfo.Stage stage : info.stages()) {
+            if (!stage.awaits().isEmpty() && stage.state().equals("PARKED")) {
+                lines.add(
+                        "A retry of "
+                                + stage.name()
+                                + " takes an event that came late, or waits again. To send one: "
+                                + publish(stage));
+            }
+        }
+        lines.add("Next: " + command("retry"));
+        if (figures != null && figures.revision() > info.revision()) {
+            lines.add(
+                    "Or with the newer revision "
+                            + figures.revision()
+                            + ": "
+                            + command("retry")
+                            + " --latest");
+        }
+    }
+
+    private boolean hasReason(String end) {
+        return info.timeline().stream()
+                .anyMatch(step -> step.who().isEmpty() && step.text().endsWith(end));
+    }
+
+    private String command(String verb) {
+        return "hadron pipeline " + verb + " " + pipeline + " " + info.id();
+    }
+
+    private String publish(InstanceInfo.Stage stage) {
+        // The choice among types is a decision, such as between approved and rejected.
+        String type = stage.awaits().getFirst();
+        boolean one = stage.awaits().size() == 1 && !type.contains("*") && !type.contains(">");
+        return "hadron pub "
+                + (figures == null ? "STREAM" : figures.input())
+                + " '{}'"
+                + option("--type", one ? type : null, "TYPE")
+                + option("--key", info.event().key(), "KEY");
+    }
+
+    /** Quotes a value for the shell. A hidden, cut or unprintable value becomes the placeholder. */
+    private static String option(String name, @Nullable String value, String placeholder) {
+        if (value == null
+                || value.getBytes(StandardCharsets.UTF_8).length >= KEY_BYTES
+                || !value.matches("[^\\p{C}\\x{FFFD}]*")) {
+            return " " + name + " " + placeholder;
+        }
+        return " "
+                + name
+                + (value.matches("\\w[\\w./:-]*")
+                        ? " " + value
+                        : "='" + value.replace("'", "'\\''") + "'");
+    }
+}

@@ -1,0 +1,104 @@
+package io.hadron.cli.pipeline;
+
+import io.hadron.cli.output.Column;
+import io.hadron.cli.output.Table;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Session;
+import io.hadron.client.admin.InstanceFilter;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.pipeline.PipelineOperations;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that list instances. */
+abstract class InstancesCommand extends CliCommand {
+    private static final List<Column> COLUMNS =
+            List.of(
+                    Column.text("INSTANCE", "id"),
+                    Column.text("STATE", "state"),
+                    Column.text("AT", "at"),
+                    Column.text("KEY", "key"),
+                    Column.text("TYPE", "type"),
+                    Column.millis("AGE", "ageMs"),
+                    Column.text("LAST FAILURE", "reason"));
+
+    @Option(names = "--parked", description = "Only those with a parked stage.")
+    private boolean parked;
+
+    @Option(names = "--open", description = "Only those that have not ended.")
+    private boolean open;
+
+    @Option(names = "--stage", paramLabel = "STAGE", description = "Only those at this stage.")
+    private String stage = "";
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Only those whose last failure has exactly this text, the newest first.")
+    private @Nullable String reason;
+
+    @Option(names = "--limit", paramLabel = "N", description = "At most this many (default: 1000).")
+    private int limit = InstanceFilter.ALL.limit();
+
+    final int list(Session session, String pipeline, @Nullable String key, boolean newest) {
+        return session.print(
+                PipelineOperations.instances(session, pipeline, filter(key), newest, reason),
+                new Table(COLUMNS.toArray(Column[]::new)));
+    }
+
+    final int find(Session session, String key) {
+        List<Column> columns = new ArrayList<>(COLUMNS);
+        columns.addFirst(Column.text("PIPELINE", "pipeline"));
+        return session.print(
+                PipelineOperations.find(session, session.listedNamespace(), filter(key), reason),
+                new Table(columns.toArray(Column[]::new)));
+    }
+
+    private InstanceFilter filter(@Nullable String key) {
+        return new InstanceFilter(parked, open, stage, key, limit);
+    }
+
+    @Command(
+            name = "instances",
+            description = "List the open instances, and the ended ones that are kept.")
+    static final class Instances extends InstancesCommand {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "PIPELINE",
+                description = "NAME or NAMESPACE/NAME. With --key, none means all.")
+        private @Nullable String pipeline;
+
+        @Option(names = "--key", paramLabel = "KEY", description = "Only those of this key.")
+        private @Nullable String key;
+
+        @Option(names = "--newest", description = "The newest of all partitions first.")
+        private boolean newest;
+
+        @Override
+        protected int run(Session session) {
+            if (pipeline != null) {
+                return list(session, session.pipeline(pipeline), key, newest);
+            }
+            if (key == null) {
+                throw OperationFailure.usage(
+                        "name a PIPELINE, or search all with --key", "hadron pipeline list");
+            }
+            return find(session, key);
+        }
+    }
+
+    @Command(name = "find", description = "Find the instances of a key in all pipelines.")
+    static final class Find extends InstancesCommand {
+        @Parameters(paramLabel = "KEY", description = "The key of their events.")
+        private String key = "";
+
+        @Override
+        protected int run(Session session) {
+            return find(session, key);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.hadron.operations.pipeline;
+
+import io.hadron.client.admin.InstanceInfo;
+import java.util.List;
+import java.util.Set;
+
+/** Describes an instance just after {@code cancel --compensate}. */
+final class Compensation {
+
+    private Compensation() {}
+
+    /** Returns a sentence without its subject, which is the instance. */
+    static String progress(InstanceInfo info) {
+        if (info.ended() != null) {
+            return ended(info);
+        }
+        String running = String.join(", ", Stages.stagesIn(info, Set.of("RUNNING")));
+        if (!running.isEmpty()) {
+            return "waits for the running attempt of "
+                    + running
+                    + ", and then for the onFailure stages that apply.";
+        }
+        String at = String.join(", ", Stages.at(info));
+        if (at.isEmpty()) {
+            return "stays open until its onFailure stages have run.";
+        }
+        return Stages.parked(info).isEmpty()
+                ? "stays open to compensate with " + at + "."
+                : "is parked at "
+                        + at
+                        + ", which compensates: retry it, or cancel without --compensate.";
+    }
+
+    private static String ended(InstanceInfo info) {
+        if (!info.state().equals("CANCELLED")) {
+            return "has ended as " + info.state() + ".";
+        }
+        List<String> done =
+                info.timeline().reversed().stream()
+                        .takeWhile(
+                                step -> !Set.of("COMPENSATING", "CANCELLED").contains(step.kind()))
+                        .filter(step -> step.kind().equals("DONE"))
+                        .map(InstanceInfo.Step::stage)
+                        .toList()
+                        .reversed();
+        return done.isEmpty()
+                ? "has ended, and this order has compensated nothing: no onFailure stage was left to run."
+                : "has ended after " + String.join(", ", done) + ".";
+    }
+}

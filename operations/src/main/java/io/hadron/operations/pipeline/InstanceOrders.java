@@ -1,0 +1,215 @@
+package io.hadron.operations.pipeline;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.PipelineAdmin;
+import io.hadron.client.admin.Retried;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Retries, cancels and reruns the instances of the named pipeline. */
+public record InstanceOrders(Call call, String name) {
+    /**
+     * Gives parked stages all their attempts again.
+     *
+     * @param latest whether the instances move to the newest revision
+     */
+    public Report<ObjectNode> retry(InstanceChoice choice, boolean latest) {
+        return switch (choice) {
+            case InstanceChoice.Named(List<String> ids) ->
+                    each("retried", ids, id -> retryOne(id, latest));
+            case InstanceChoice.Parked(String stage) when latest ->
+                    revised(admin().retryParkedLatest(name, stage));
+            case InstanceChoice.Parked(String stage) ->
+                    parked("retried", admin().retryParked(name, stage));
+            case InstanceChoice.ParkedFor chosen when latest -> revised(retryLatest(chosen));
+            case InstanceChoice.ParkedFor chosen ->
+                    Report.of(
+                            about().put("retried", change(chosen, id -> admin().retry(name, id))));
+        };
+    }
+
+    private void retryOne(String id, boolean latest) {
+        if (!(latest ? admin().retryLatest(name, id) : admin().retry(name, id))) {
+            throw OperationFailure.failed(name + " " + id + " is not parked", show(id));
+        }
+    }
+
+    private Retried retryLatest(InstanceChoice.ParkedFor chosen) {
+        AtomicLong unfit = new AtomicLong();
+        AtomicReference<@Nullable String> reason = new AtomicReference<>();
+        long changed =
+                change(
+                        chosen,
+                        id -> {
+                            try {
+                                return admin().retryLatest(name, id);
+                            } catch (HadronException.Conflict e) {
+                                unfit.incrementAndGet();
+                                reason.compareAndSet(null, e.fault().message());
+                                return false;
+                            }
+                        });
+        return new Retried(changed, unfit.get(), Objects.requireNonNullElse(reason.get(), ""));
+    }
+
+    private Report<ObjectNode> revised(Retried retried) {
+        long unfit = retried.unfit();
+        Report<ObjectNode> report =
+                Report.of(
+                        about().put("retried", retried.changed())
+                                .put("unfit", unfit)
+                                .put("unfitReason", retried.unfitReason()));
+        if (unfit == 0) {
+            return report;
+        }
+        return report.withFailure(
+                new OperationFailure(
+                        FailureKind.CONFLICT,
+                        Figures.count(unfit)
+                                + (unfit == 1 ? " instance stays" : " instances stay")
+                                + " parked: "
+                                + retried.unfitReason(),
+                        "apply a revision that fits, retry without --latest, or cancel and then rerun with --latest"));
+    }
+
+    /**
+     * Ends open instances.
+     *
+     * @param compensate whether their onFailure stages run first
+     */
+    public Report<ObjectNode> cancel(InstanceChoice choice, boolean compensate) {
+        return switch (choice) {
+            case InstanceChoice.Named(List<String> ids) ->
+                    each(
+                            "cancelled",
+                            ids,
+                            id -> {
+                                cancelOne(id, compensate);
+                                if (compensate) {
+                                    call.say(name + " " + id + " " + compensation(id));
+                                }
+                            });
+            case InstanceChoice.Parked(String stage) ->
+                    explained(
+                            parked(
+                                    "cancelled",
+                                    compensate
+                                            ? admin().compensateParked(name, stage)
+                                            : admin().cancelParked(name, stage)),
+                            compensate);
+            case InstanceChoice.ParkedFor chosen ->
+                    explained(cancelFor(chosen, compensate), compensate);
+        };
+    }
+
+    private Report<ObjectNode> cancelFor(InstanceChoice.ParkedFor chosen, boolean compensate) {
+        Predicate<String> order =
+                id -> {
+                    cancelOne(id, compensate);
+                    return true;
+                };
+        return Report.of(about().put("cancelled", change(chosen, order)));
+    }
+
+    private void cancelOne(String id, boolean compensate) {
+        if (compensate) {
+            admin().compensate(name, id);
+        } else {
+            admin().cancel(name, id);
+        }
+    }
+
+    private Report<ObjectNode> explained(Report<ObjectNode> report, boolean compensate) {
+        return report.withNoteIf(
+                compensate && report.json().path("cancelled").asLong() > 0,
+                "Instances stay open until their running attempts and onFailure stages have ended. Where no such stage applies, nothing is compensated. See hadron pipeline instances "
+                        + name
+                        + " --open");
+    }
+
+    /** Tells what has followed from the order. A failure to look must not hide its success. */
+    private String compensation(String id) {
+        InstanceInfo info;
+        try {
+            info = admin().instance(name, id);
+        } catch (HadronException.NotFound e) {
+            return "has ended, and its timeline is not kept.";
+        } catch (HadronException e) {
+            return "has the order, but its state cannot be read: " + e.getMessage();
+        }
+        return Compensation.progress(info) + " See " + show(id);
+    }
+
+    /** Runs an ended instance again from a stage; empty = all stages. */
+    public ObjectNode rerun(String id, String from, boolean latest) {
+        return about().put(
+                        "id",
+                        latest
+                                ? admin().rerunLatest(name, id, from)
+                                : admin().rerun(name, id, from));
+    }
+
+    private long change(InstanceChoice.ParkedFor chosen, Predicate<String> order) {
+        return new InstanceSearch(call, name).change(chosen, order);
+    }
+
+    private Report<ObjectNode> parked(String verb, long changed) {
+        if (changed == 0 && admin().describe(name).instances().parked() > 0) {
+            call.say(
+                    "The parked instances are at other stages, or can only be cancelled: hadron pipeline instances "
+                            + name
+                            + " --parked");
+        }
+        return Report.of(about().put(verb, changed));
+    }
+
+    /** An instance that cannot be changed does not stop the others. Throws if none is changed. */
+    private Report<ObjectNode> each(String verb, List<String> ids, Consumer<String> change) {
+        long changed = 0;
+        RuntimeException failure = null;
+        for (String id : ids) {
+            try {
+                change.accept(id);
+                changed++;
+            } catch (HadronException.NotFound
+                    | HadronException.Conflict
+                    | HadronException.Invalid
+                    | OperationFailure e) {
+                if (failure != null) {
+                    call.say("error: " + failure.getMessage());
+                }
+                failure = e;
+            }
+        }
+        if (failure != null && changed == 0) {
+            throw failure;
+        }
+        Report<ObjectNode> report = Report.of(about().put(verb, changed));
+        return failure == null ? report : report.withFailure(failure);
+    }
+
+    private String show(String id) {
+        return "hadron pipeline show " + name + " " + id;
+    }
+
+    private ObjectNode about() {
+        return Json.object().put("pipeline", name);
+    }
+
+    private PipelineAdmin admin() {
+        return call.admin().pipelines();
+    }
+}
