@@ -13,6 +13,8 @@ import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.ProblemCode;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ public final class AccessLevel {
     public static boolean isTooNew(MetadataView view, MetadataCommand command) {
         if (isEarlyWork(view, command)
                 || isEarlyMirror(view, command)
+                || isEarlySchedule(view, command)
                 || (command instanceof MetadataCommand.ApplyChangeSet named
                         && !LongNames.problems(view, named.changes()).isEmpty())) {
             return true;
@@ -47,15 +50,26 @@ public final class AccessLevel {
         }
         return AccessEdits.rejected(
                 ProblemCode.NOT_AVAILABLE_YET,
-                (isEarlyMirror(view, command)
-                                ? "links and mirrors need feature level " + FeatureLevel.MIRRORS
-                                : isEarlyWork(view, command)
-                                        ? "workers need feature level " + FeatureLevel.WORKERS
-                                        : "roles, users and tokens need feature level "
-                                                + FeatureLevel.ACCESS)
-                        + "; this cluster is at level "
-                        + view.featureLevel(),
+                need(view, command) + "; this cluster is at level " + view.featureLevel(),
                 "raise the level with: hadron cluster upgrade");
+    }
+
+    private static String need(MetadataView view, MetadataCommand command) {
+        if (isEarlySchedule(view, command)) {
+            return "schedules need feature level " + FeatureLevel.WORKFLOWS;
+        }
+        if (isEarlyMirror(view, command)) {
+            return "links and mirrors need feature level " + FeatureLevel.MIRRORS;
+        }
+        return isEarlyWork(view, command)
+                ? "workers need feature level " + FeatureLevel.WORKERS
+                : "roles, users and tokens need feature level " + FeatureLevel.ACCESS;
+    }
+
+    private static boolean isEarlySchedule(MetadataView view, MetadataCommand command) {
+        return view.featureLevel() < FeatureLevel.WORKFLOWS
+                && command instanceof MetadataCommand.ApplyChangeSet apply
+                && named(apply.changes()).anyMatch(ref -> ref.kind() == Kind.SCHEDULE);
     }
 
     private static boolean isEarlyMirror(MetadataView view, MetadataCommand command) {
@@ -79,12 +93,15 @@ public final class AccessLevel {
     }
 
     private static boolean namesWork(ChangeSet changes) {
+        return named(changes).anyMatch(ref -> ref.kind().isWork() || Owned.isOwned(ref.name()));
+    }
+
+    private static Stream<ObjectRef> named(ChangeSet changes) {
         return Stream.of(
                         changes.objects().stream().map(DesiredObject::ref),
                         changes.deletes().stream(),
                         changes.options().allowDataLoss().stream())
-                .flatMap(refs -> refs)
-                .anyMatch(ref -> ref.kind().isWork() || Owned.isOwned(ref.name()));
+                .flatMap(refs -> refs);
     }
 
     private static boolean usesAccess(ChangeSet changes) {
