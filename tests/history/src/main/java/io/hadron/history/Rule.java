@@ -129,5 +129,7 @@ public enum Rule {
     /** After the faults, every instance of a workflow ends. */
     X5_ALL_END,
     /** A snapshot with the later records gives the same state as all records. */
-    X6_SNAPSHOT_IS_REPLAY
+    X6_SNAPSHOT_IS_REPLAY,
+    /** Each due time of a schedule has one event, or the next event counts it as skipped. */
+    Y1_DUE_TIMES_ONCE
 }

@@ -42,6 +42,9 @@ final class SimulateRequest {
     @Option(names = "--workflows")
     boolean workflows;
 
+    @Option(names = "--schedules")
+    boolean schedules;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -65,7 +68,12 @@ final class SimulateRequest {
                     (mirror ? "--mirror" : "--workflows")
                             + " takes no other mode: each seed draws its own features");
         }
-        if (workflows) {
+        if (schedules && (added || mirror || workflows)) {
+            throw new IllegalArgumentException("--schedules takes no other mode");
+        }
+        if (schedules) {
+            options = options.withSchedules();
+        } else if (workflows) {
             options = options.withWorkflows();
         } else if (mirror) {
             options = options.withMirror();

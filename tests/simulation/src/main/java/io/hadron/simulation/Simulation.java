@@ -23,11 +23,13 @@ import io.hadron.simulation.cluster.RunPart;
 import io.hadron.simulation.cluster.RunScene;
 import io.hadron.simulation.cluster.Steward;
 import io.hadron.simulation.controller.Load;
+import io.hadron.simulation.controller.SchedulePlan;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.controller.SimGroup;
 import io.hadron.simulation.mirror.MirrorRun;
 import io.hadron.simulation.mirror.Scene;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.schedule.ScheduleRun;
 import io.hadron.simulation.workflow.WorkflowRun;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Faults;
@@ -172,6 +174,11 @@ public final class Simulation {
         if (options.load() == Load.WORKFLOWS) {
             var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
             standalone = new WorkflowRun(scene, around, faults.mixture());
+            return;
+        }
+        if (cluster.port().controller().plan() instanceof SchedulePlan plan) {
+            var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
+            standalone = new ScheduleRun(scene, plan);
             return;
         }
         var producerIds = new AtomicLong();

@@ -57,6 +57,9 @@ public record SimulationOptions(
     }
 
     private static Load loadFor(PlantedBug bug) {
+        if (bug.needsSchedules()) {
+            return Load.SCHEDULES;
+        }
         if (bug.needsWorkflows()) {
             return Load.WORKFLOWS;
         }
@@ -108,12 +111,16 @@ public record SimulationOptions(
         return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.WORKFLOWS);
     }
 
+    public SimulationOptions withSchedules() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.SCHEDULES);
+    }
+
     /** Draws the faults of the run. */
     Mixture mixture(Dice dice) {
         // One node gets through more of a graph, in a fraction of the time.
         boolean alone = load == Load.WORKFLOWS && dice.chance(0.5) && nodes == 0;
         Mixture drawn = Mixture.draw(dice.split(), without, alone ? 1 : nodes);
-        if (load == Load.WORKFLOWS) {
+        if (load == Load.WORKFLOWS || load == Load.SCHEDULES) {
             drawn = drawn.withSkewOfAtMost(WORKFLOW_SKEW_MS);
         }
         return load.hasPlain() ? drawn : drawn.thinned(dice.split());
@@ -156,6 +163,7 @@ public record SimulationOptions(
                     case KAFKA_COMPACTION -> " --kafka --compaction";
                     case PIPELINES -> " --pipelines";
                     case WORKFLOWS -> " --workflows";
+                    case SCHEDULES -> " --schedules";
                     case MIRROR -> " --mirror";
                 }
                 + (nodes == 0 ? "" : " --nodes " + nodes)

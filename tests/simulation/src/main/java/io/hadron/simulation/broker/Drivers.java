@@ -14,6 +14,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.PushWindow;
 import io.hadron.simulation.controller.PipelineSetup;
+import io.hadron.simulation.controller.SchedulePlan;
 import io.hadron.simulation.controller.WorkflowPlan;
 import io.hadron.simulation.sabotage.LetterSabotage;
 import io.hadron.simulation.sabotage.NewsSabotage;
@@ -105,7 +106,9 @@ final class Drivers {
                         pauses ? PATIENT : LIMITS,
                         broker.buffers(),
                         broker.deliveries(),
-                        StreamClock.of(clock),
+                        broker.controller().plan() instanceof SchedulePlan fast
+                                ? fast.clock(clock)
+                                : StreamClock.of(clock),
                         ROOM,
                         new TransactionSabotage(broker.inbox().routes(), bug, life)),
                 broker.partitions(),

@@ -106,6 +106,17 @@ final class Founding {
         }
     }
 
+    void addScheduleStream(int replicas) {
+        List<DesiredObject> wishes =
+                List.of(
+                        new DesiredNamespace(
+                                new NamespaceName(NAMESPACE), Labels.NONE, Origin.NONE),
+                        stream(SchedulePlan.STREAM, replicas));
+        apply(
+                MetadataCommand.ApplyChangeSet.of(
+                        ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
+    }
+
     /** Adds a stream with two consumer groups, and a stream for dead letters. */
     void addPlain(int replicas) {
         List<DesiredObject> wishes =

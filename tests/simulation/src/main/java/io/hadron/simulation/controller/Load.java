@@ -21,10 +21,12 @@ public enum Load {
     /** A mirror or backups copy a stream. Each seed draws a {@link MirrorPlan}. */
     MIRROR,
     /** A pipeline has a random graph with branches, waits, lists and compensation. */
-    WORKFLOWS;
+    WORKFLOWS,
+    /** Schedules write to a stream that is trimmed. */
+    SCHEDULES;
 
     public boolean hasPlain() {
-        return this != MIRROR && this != WORKFLOWS;
+        return this != MIRROR && this != WORKFLOWS && this != SCHEDULES;
     }
 
     public boolean hasKafka() {

@@ -4,11 +4,14 @@ import io.hadron.simulation.world.Dice;
 import org.jspecify.annotations.Nullable;
 
 /** The features that a seed has drawn for a run without the plain load. */
-public sealed interface RunPlan permits MirrorPlan, WorkflowPlan {
+public sealed interface RunPlan permits MirrorPlan, WorkflowPlan, SchedulePlan {
     /** Returns null for a load that includes the plain one. */
     static @Nullable RunPlan draw(Load load, Dice dice) {
         if (load.hasPlain()) {
             return null;
+        }
+        if (load == Load.SCHEDULES) {
+            return new SchedulePlan(dice.between(60, 200));
         }
         return load == Load.MIRROR
                 ? MirrorPlan.draw(dice.split())

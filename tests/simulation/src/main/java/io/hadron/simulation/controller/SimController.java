@@ -69,6 +69,7 @@ public final class SimController {
         this.plan = plan;
         switch (plan) {
             case null -> founding.addPlain(replicas);
+            case SchedulePlan _ -> founding.addScheduleStream(replicas);
             case MirrorPlan mirror -> founding.addMirrors(replicas, mirror);
             case WorkflowPlan workflow -> founding.addWorkflowStreams(replicas, workflow);
         }

@@ -107,6 +107,9 @@ public final class DiskSabotage {
 
     /** Whether an entry is hidden from the driver. */
     public boolean hides(long group, byte[] key) {
+        if (bug == PlantedBug.SCHEDULE_FORGETS_EVENTS) {
+            return StoredKey.PRODUCER.matches(key);
+        }
         if (bug == PlantedBug.FORGET_IDS) {
             return StoredKey.IDS.matches(key);
         }

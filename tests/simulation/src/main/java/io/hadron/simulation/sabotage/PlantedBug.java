@@ -159,6 +159,8 @@ public enum PlantedBug {
     KAFKA_NOBODY_REPORTS("TD"),
     /** EndTxn is taken from any epoch. */
     KAFKA_EPOCH_NOT_CHECKED("TG"),
+    /** After a restart, a schedule knows only the events behind the last checkpoint. */
+    SCHEDULE_FORGETS_EVENTS("Y1"),
     /** A link passes open transactions, and stores gaps in their place. */
     MIRROR_PASSES_INTENTS("M1"),
     /** Offsets that retention took before the copy are not counted. */
@@ -223,7 +225,10 @@ public enum PlantedBug {
 
     /** Whether the bug shows only in clusters of several nodes. */
     public boolean needsCluster() {
-        return compareTo(R1_TWO_LEADERS) >= 0 && !needsMirror() && !needsWorkflows();
+        return compareTo(R1_TWO_LEADERS) >= 0
+                && !needsMirror()
+                && !needsWorkflows()
+                && !needsSchedules();
     }
 
     public boolean needsOutTable() {
@@ -236,6 +241,7 @@ public enum PlantedBug {
                 && !needsCompaction()
                 && !needsKafka()
                 && !needsWorkflows()
+                && !needsSchedules()
                 && !needsMirror();
     }
 
@@ -245,6 +251,10 @@ public enum PlantedBug {
 
     public boolean needsMirror() {
         return promises.startsWith("M") || promises.startsWith("B");
+    }
+
+    public boolean needsSchedules() {
+        return promises.startsWith("Y");
     }
 
     public boolean needsKafka() {
