@@ -53,6 +53,7 @@ class PlanTranscriptTest {
                 "streams",
                 "compaction",
                 "mirrors",
+                "schedules",
                 "groups",
                 "branches",
                 "problems",

@@ -15,6 +15,7 @@ import io.hadron.core.partition.ProducerRecord;
 import io.hadron.core.schedule.Timetable;
 import io.hadron.proto.wire.Failure;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public final class ScheduleDriver {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleDriver.class);
     private static final long RETRY_MS = 250;
     private static final int TIMEOUT_MS = 30_000;
+
+    /** After a wrong clock the next time may be centuries away, which no timer can hold. */
+    private static final long LONGEST_PAUSE_MS = Duration.ofDays(30).toMillis();
 
     private final Shard shard;
     private final StreamClock clock;
@@ -74,7 +78,7 @@ public final class ScheduleDriver {
             return;
         }
         try {
-            long pauseMs = step(schedule);
+            long pauseMs = Math.min(step(schedule), LONGEST_PAUSE_MS);
             deadline.set(clock.millis() + pauseMs);
         } catch (DateTimeException e) {
             report(schedule, e.toString());

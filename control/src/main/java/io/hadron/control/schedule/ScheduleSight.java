@@ -6,6 +6,7 @@ import io.hadron.core.partition.ProducerRecord;
 import io.hadron.core.schedule.Timetable;
 import io.hadron.proto.wire.ScheduleStatus;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -29,6 +30,9 @@ public record ScheduleSight(
 
     /** A fail-over takes less time, and clocks differ by less. */
     private static final long GRACE_MS = 10_000;
+
+    /** A yearly schedule must not show an outage for sixteen years. */
+    private static final long SKIPS_SHOWN_MS = Duration.ofDays(7).toMillis();
 
     /** Reads a replica, on its shard. */
     public static ScheduleSight of(
@@ -86,14 +90,14 @@ public record ScheduleSight(
     }
 
     /** Repeats the decisions that gave the events. Returns the time of the last append, or 0. */
-    private static long addEvents(
+    private long addEvents(
             ScheduleStatus.Builder status, Timetable times, List<ProducerRecord.Batch> events) {
         long appendedMs = 0;
         for (ProducerRecord.Batch event : events) {
             boolean knowsFormer = appendedMs > 0 || event.baseSequence() == 0;
             Timetable.Due due = knowsFormer ? times.due(appendedMs, event.timestampMs()) : null;
             status.setLastMs(due == null ? 0 : due.timeMs()).setLastOffset(event.baseOffset());
-            if (due != null && due.skipped() > 0) {
+            if (due != null && due.skipped() > 0 && nowMs - event.timestampMs() < SKIPS_SHOWN_MS) {
                 if (status.getSkipped() == 0) {
                     status.setSkippedFromMs(due.firstMs());
                 }

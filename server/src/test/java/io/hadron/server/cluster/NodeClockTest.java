@@ -44,6 +44,21 @@ class NodeClockTest {
     }
 
     @Test
+    void theOtherNodesOutvoteAWrongClock() {
+        NodeClock clock = start();
+        clock.heard(new NodeId(2), wall - 30);
+        assertThat(clock.agreedMs()).hasValue(wall);
+        long right = wall;
+        for (long error : new long[] {DAY, -DAY}) {
+            wall = right + error;
+            assertThat(clock.agreedMs()).isEmpty();
+            clock.heard(new NodeId(2), right);
+            clock.heard(new NodeId(3), right);
+            assertThat(clock.agreedMs()).hasValue(right);
+        }
+    }
+
+    @Test
     void aPauseBetweenTwoReadingsIsNoJump() {
         NodeClock clock =
                 new NodeClock(
