@@ -184,6 +184,8 @@ record Backlogs(
                 parts.stream().mapToLong(ObjectBacklog::getDelayed).sum(),
                 parts.stream().mapToLong(ObjectBacklog::getLocked).sum(),
                 outputs,
-                stages);
+                stages,
+                parts.stream().mapToLong(ObjectBacklog::getKeyedOpen).sum(),
+                parts.stream().mapToLong(ObjectBacklog::getUnread).sum());
     }
 }

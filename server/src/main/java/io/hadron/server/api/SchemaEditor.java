@@ -181,7 +181,8 @@ public final class SchemaEditor {
     }
 
     /** Checks one change here, since clients repeat refused ones, which would fill the log. */
-    private boolean isDue(SchemaEdit edit, ChangeSet change, MetadataView view, boolean dryRun) {
+    private boolean isDue(SchemaEdit edit, ChangeSet change, MetadataView view, boolean dryRun)
+            throws InterruptedException {
         Failure refusal =
                 connection.checkpoint.refusal(operation(change).name(), null, needs(change));
         if (refusal != null) {
@@ -192,6 +193,7 @@ public final class SchemaEditor {
         List<Problem> problems = new ArrayList<>(plan.problems());
         problems.addAll(node.schema.problems(view, change.objects()));
         if (problems.isEmpty() && dryRun) {
+            problems.addAll(node.groups.backlogs().consequences(view, plan).problems());
             problems.addAll(
                     HeapNeed.refusals(
                             view,

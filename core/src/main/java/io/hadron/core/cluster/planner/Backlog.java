@@ -9,6 +9,8 @@ import java.util.Map;
  * @param unfinished messages of a group, or open instances
  * @param outputs by {@code namespace/name}: the open instances that will write to the stream
  * @param stages by name: the open instances that have not done the stage
+ * @param keyedOpen open instances, if a revision that is in use finds instances by key
+ * @param unread records of the input that a pipeline has not looked at
  */
 public record Backlog(
         boolean complete,
@@ -17,4 +19,6 @@ public record Backlog(
         long delayed,
         long locked,
         Map<String, Long> outputs,
-        Map<String, Long> stages) {}
+        Map<String, Long> stages,
+        long keyedOpen,
+        long unread) {}

@@ -55,6 +55,7 @@ public final class Consequences {
                 removed.add(change.ref());
             }
         }
+        new KeyedGrowth(state, backlogs, problems, this::warn).check(plan);
         PartitionQuotas quotas = new PartitionQuotas(state, plan.changes());
         for (PlannedChange change : plan.changes()) {
             SchemaObject now = state.object(change.ref());
@@ -333,12 +334,12 @@ public final class Consequences {
                 warnOf(
                         pipeline,
                         backlogs.apply(pipeline).stages().getOrDefault(stage.name(), 0L),
-                        next.stageIndex(stage.name()) < 0
+                        next.stageIndex(stage.name()) < 0 && stage.await() == null
                                 ? "open instances still need workers for the removed stage "
                                         + stage.name()
                                 : "open instances keep the old definition of the stage "
                                         + stage.name()
-                                        + ", also after a retry");
+                                        + ", also after a retry without --latest");
             }
         }
         for (StageSpec stage : next.stages()) {
@@ -395,6 +396,10 @@ public final class Consequences {
     }
 
     private void warn(SchemaObject object, String text) {
-        warnings.computeIfAbsent(object.ref(), _ -> new ArrayList<>()).add(text);
+        warn(object.ref(), text);
+    }
+
+    private void warn(ObjectRef ref, String text) {
+        warnings.computeIfAbsent(ref, _ -> new ArrayList<>()).add(text);
     }
 }

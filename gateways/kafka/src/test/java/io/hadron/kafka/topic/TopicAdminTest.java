@@ -7,11 +7,13 @@ import static io.hadron.kafka.topic.AdminCalls.group;
 import static io.hadron.kafka.topic.AdminCalls.metadata;
 import static io.hadron.kafka.topic.AdminCalls.topic;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.kafka.fixture.RawClient;
 import io.hadron.kafka.fixture.TestCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -118,6 +120,33 @@ class TopicAdminTest {
             assertThat(member.poll(TestCluster.PATIENCE)).isNotNull();
         }
         assertThat(calls.delete(longest)).as("a group reads it").isEqualTo(Errors.POLICY_VIOLATION);
+    }
+
+    @Test
+    void aWaitingInstanceKeepsThePartitionsOfItsInput() {
+        node.apply(
+                """
+                {kind: Stream, metadata: {name: %1$s}}
+                ---
+                kind: Pipeline
+                metadata: {name: %1$s}
+                spec: {input: %1$s, triggers: [go], stages: [{name: w, await: {types: [ok]}}]}
+                """
+                        .formatted(name));
+        try (var publisher = node.hadron().publisher(name)) {
+            publisher.publish(Event.ofType("go", "").key("k"));
+            assertThat(
+                            errorOf(
+                                    admin.createPartitions(
+                                                    Map.of(name, NewPartitions.increaseTo(2)),
+                                                    new CreatePartitionsOptions()
+                                                            .validateOnly(true))
+                                            .all()))
+                    .isEqualTo(Errors.POLICY_VIOLATION);
+            assertThat(calls.grow(name, 2)).isEqualTo(Errors.POLICY_VIOLATION);
+            publisher.publish(Event.ofType("ok", "").key("k"));
+        }
+        await().atMost(Duration.ofMinutes(1)).until(() -> calls.grow(name, 2) == Errors.NONE);
     }
 
     @Test
