@@ -17,7 +17,7 @@ public final class TypePattern {
     public static TypePattern parse(String text) {
         if (text.length() > MAX_LENGTH) {
             throw new IllegalArgumentException(
-                    "a trigger has at most " + MAX_LENGTH + " characters");
+                    "a pattern has at most " + MAX_LENGTH + " characters");
         }
         String[] words = text.split("\\.", -1);
         for (int i = 0; i < words.length; i++) {
@@ -60,5 +60,20 @@ public final class TypePattern {
             at = end + 1;
         }
         return at > type.length();
+    }
+
+    /** Tells whether some type matches both patterns. */
+    public boolean overlaps(TypePattern other) {
+        for (int i = 0; i < Math.min(words.length, other.words.length); i++) {
+            String own = words[i];
+            String theirs = other.words[i];
+            if (own.equals(">") || theirs.equals(">")) {
+                return true;
+            }
+            if (!own.equals(theirs) && !own.equals("*") && !theirs.equals("*")) {
+                return false;
+            }
+        }
+        return words.length == other.words.length;
     }
 }

@@ -345,6 +345,10 @@ final class ObjectPlanner {
 
     private Target pipelineTarget(DesiredPipeline wish) {
         requireLevel(wish, "kind", "a pipeline", FeatureLevel.PIPELINES);
+        if (wish.spec().isWorkflow()) {
+            String field = WorkflowRules.firstField(wish.spec());
+            requireLevel(wish, field, "a workflow (" + field + ")", FeatureLevel.WORKFLOWS);
+        }
         problems.addAll(StageRules.problems(wish));
         return new Target.PipelineTarget(wish.labels(), wish.spec());
     }

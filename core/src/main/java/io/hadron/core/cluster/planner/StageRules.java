@@ -67,15 +67,41 @@ public final class StageRules {
             checkOutputs(i);
             checkPredecessors(i);
         }
+        checkRings();
+        if (pipeline.spec().isWorkflow()) {
+            WorkflowRules workflow = new WorkflowRules(pipeline.spec(), this);
+            workflow.checkFields();
+            if (problems.isEmpty()) {
+                workflow.checkReach();
+            }
+        }
+    }
+
+    private void checkRings() {
         Map<String, List<String>> waitsFor = new LinkedHashMap<>();
         stages.forEach(stage -> waitsFor.putIfAbsent(stage.name(), stage.predecessors()));
         for (List<String> ring : Rings.in(waitsFor)) {
             problem(
                     ProblemCode.PIPELINE_CYCLE,
-                    path(pipeline.spec().stageIndex(ring.getFirst())),
+                    edge(pipeline.spec().stageIndex(ring.getFirst()), ring.get(1)),
                     "stages wait for each other: " + String.join(" -> ", ring),
-                    "remove one 'after' or dependency of the ring");
+                    pipeline.spec().isWorkflow()
+                            ? "remove one 'after', 'each', 'onFailure' or dependency of the ring"
+                            : "remove one 'after' or dependency of the ring");
         }
+    }
+
+    /** Returns the path of the field in which a stage names a predecessor. */
+    private String edge(int index, String predecessor) {
+        StageSpec stage = stages.get(index);
+        if (stage.after().contains(predecessor)) {
+            return path(index) + ".after";
+        }
+        if (stage.onFailure().contains(predecessor)) {
+            return path(index) + ".onFailure";
+        }
+        boolean each = stage.each() != null && stage.each().stage().equals(predecessor);
+        return path(index) + (each ? ".each" : ".dependencies");
     }
 
     private void checkOutputs(int index) {
@@ -102,16 +128,8 @@ public final class StageRules {
 
     private void checkPredecessors(int index) {
         StageSpec stage = stages.get(index);
-        String after = path(index) + ".after";
-        if (!exceeds(
-                after,
-                "stages before " + stage.name(),
-                stage.after().size(),
-                PipelineSpec.MAX_STAGES)) {
-            for (int i = 0; i < stage.after().size(); i++) {
-                var _ = find(stage, stage.after().get(i), after + "[" + i + "]");
-            }
-        }
+        checkNames(stage, stage.after(), path(index) + ".after");
+        checkNames(stage, stage.onFailure(), path(index) + ".onFailure");
         String path = path(index) + ".dependencies";
         if (exceeds(
                 path,
@@ -121,23 +139,38 @@ public final class StageRules {
             return;
         }
         for (int i = 0; i < stage.dependencies().size(); i++) {
-            StageSpec.Dependency needed = stage.dependencies().get(i);
-            StageSpec other = find(stage, needed.stage(), path + "[" + i + "]");
-            if (other != null && other.outputIndex(needed.output()) < 0) {
-                problem(
-                        ProblemCode.UNKNOWN_OUTPUT,
-                        path + "[" + i + "]",
-                        stage.name() + " depends on " + needed + ", which does not exist",
-                        other.outputs().isEmpty()
-                                ? other.name() + " has no outputs; use 'after' to wait for it"
-                                : "the outputs of "
-                                        + other.name()
-                                        + " are "
-                                        + other.outputs().stream()
-                                                .map(StageSpec.Output::name)
-                                                .collect(Collectors.joining(", ")));
+            var _ = giverOf(stage, stage.dependencies().get(i), path + "[" + i + "]");
+        }
+    }
+
+    private void checkNames(StageSpec stage, List<String> names, String path) {
+        if (!exceeds(
+                path, "stages before " + stage.name(), names.size(), PipelineSpec.MAX_STAGES)) {
+            for (int i = 0; i < names.size(); i++) {
+                var _ = find(stage, names.get(i), path + "[" + i + "]");
             }
         }
+    }
+
+    /** Returns the stage that declares the output, or reports that there is none. */
+    @Nullable StageSpec giverOf(StageSpec stage, StageSpec.Dependency needed, String path) {
+        StageSpec other = find(stage, needed.stage(), path);
+        if (other == null || other.outputIndex(needed.output()) >= 0) {
+            return other;
+        }
+        problem(
+                ProblemCode.UNKNOWN_OUTPUT,
+                path,
+                stage.name() + " depends on " + needed + ", which does not exist",
+                other.outputs().isEmpty()
+                        ? other.name() + " has no outputs; use 'after' to wait for it"
+                        : "the outputs of "
+                                + other.name()
+                                + " are "
+                                + other.outputs().stream()
+                                        .map(StageSpec.Output::name)
+                                        .collect(Collectors.joining(", ")));
+        return null;
     }
 
     private @Nullable StageSpec find(StageSpec from, String name, String path) {
@@ -156,7 +189,7 @@ public final class StageRules {
         return stages.get(index);
     }
 
-    private boolean exceeds(String path, String what, int count, int limit) {
+    boolean exceeds(String path, String what, int count, int limit) {
         if (count > limit) {
             problem(
                     ProblemCode.LIMIT_EXCEEDED,
@@ -167,7 +200,7 @@ public final class StageRules {
         return count > limit;
     }
 
-    private void problem(ProblemCode code, String path, String message, String advice) {
+    void problem(ProblemCode code, String path, String message, String advice) {
         problems.add(
                 new Problem(
                         code, pipeline.origin().of(path), pipeline.ref() + ": " + message, advice));

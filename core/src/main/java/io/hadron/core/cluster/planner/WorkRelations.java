@@ -159,7 +159,14 @@ final class WorkRelations {
         }
         ObjectRef ref = sibling(user, Kind.PIPELINE, name);
         PipelineSpec pipeline = pipelines.get(ref);
-        if (pipeline == null || pipeline.stageIndex(stage) >= 0) {
+        if (pipeline == null) {
+            return;
+        }
+        int index = pipeline.stageIndex(stage);
+        if (index >= 0) {
+            if (pipeline.stages().get(index).await() != null) {
+                refuseWait(user, ref, stage, index);
+            }
             return;
         }
         problems.add(
@@ -178,6 +185,31 @@ final class WorkRelations {
                                 ProblemCode.IN_USE,
                                 place(ref, "stages"),
                                 ref + " cannot lose the stage " + stage + ": " + user + " needs it",
+                                "delete or change the connector first"));
+    }
+
+    private void refuseWait(ObjectRef user, ObjectRef pipeline, String stage, int index) {
+        problems.add(
+                planned.containsKey(user)
+                        ? new Problem(
+                                ProblemCode.INVALID_VALUE,
+                                place(user, "stage"),
+                                user
+                                        + ": the stage "
+                                        + stage
+                                        + " of "
+                                        + pipeline
+                                        + " is a wait, which takes no worker",
+                                "name a stage without 'await'")
+                        : new Problem(
+                                ProblemCode.IN_USE,
+                                place(pipeline, "stages[" + index + "].await"),
+                                pipeline
+                                        + " cannot turn "
+                                        + stage
+                                        + " into a wait: "
+                                        + user
+                                        + " works on it",
                                 "delete or change the connector first"));
     }
 
