@@ -100,7 +100,7 @@ record AuditSubject(List<String> objects, String detail) {
                             + start(seek.getStart())
                             + (seek.getDropDelayed() ? ", drops delayed messages" : "");
             case PipelineOrderRequest order ->
-                    order.getOrder().name().replace("ORDER_", "").toLowerCase(Locale.ROOT)
+                    command(order)
                             + ", "
                             + partition(order.getAt().getGroup(), view)
                             + instances(order);
@@ -120,6 +120,22 @@ record AuditSubject(List<String> objects, String detail) {
             case LATEST -> "latest";
             case OFFSET -> "offset " + start.getValue();
             case TIME -> Instant.ofEpochMilli(start.getValue()).toString();
+        };
+    }
+
+    private static String command(PipelineOrderRequest order) {
+        return switch (order.getOrder()) {
+            case ORDER_RETRY_LATEST -> "retry --latest";
+            case ORDER_RERUN_LATEST -> "rerun --latest";
+            case ORDER_COMPENSATE -> "cancel --compensate";
+            case ORDER_RETRY,
+                    ORDER_RERUN,
+                    ORDER_CANCEL,
+                    ORDER_PAUSE,
+                    ORDER_RESUME,
+                    ORDER_MISSING,
+                    UNRECOGNIZED ->
+                    order.getOrder().name().replace("ORDER_", "").toLowerCase(Locale.ROOT);
         };
     }
 

@@ -12,6 +12,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
@@ -27,6 +28,7 @@ import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.PipelineFindRequest;
 import io.hadron.proto.wire.PipelineFindResponse;
 import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.PipelineOrderResponse;
 import io.hadron.proto.wire.StageOpenRequest;
@@ -40,6 +42,7 @@ import io.hadron.server.gateway.GatewayAccess;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,11 @@ import org.jspecify.annotations.Nullable;
 final class PipelineRequests {
     private static final int MAX_NAME = 100;
     private static final int MAX_WINDOW = 4_096;
+    private static final Set<PipelineOrder> WORKFLOW_ORDERS =
+            Set.of(
+                    PipelineOrder.ORDER_RETRY_LATEST,
+                    PipelineOrder.ORDER_RERUN_LATEST,
+                    PipelineOrder.ORDER_COMPENSATE);
 
     private final PartitionLookup lookup;
     private final FreshMetadata fresh;
@@ -231,6 +239,10 @@ final class PipelineRequests {
 
     void order(Call<PipelineOrderRequest, PipelineOrderResponse> call) throws RequestFailure {
         PipelineOrderRequest request = call.request();
+        if (WORKFLOW_ORDERS.contains(request.getOrder())) {
+            SystemStreamUse.requireLevel(
+                    lookup.metadata().get(), "--latest and --compensate", FeatureLevel.WORKFLOWS);
+        }
         Reply<PipelineOrderResponse> reply = call.reply();
         String who = operator(call.caller()) + " at " + call.caller().host();
         ask(request.getAt(), reply, operations -> operations.order(request, who, reply));
