@@ -30,7 +30,7 @@ public record ReleasedBuild(String commit, int level, String refusal) {
 
     /** The last released version with the feature level before today's. */
     public static final ReleasedBuild PREVIOUS =
-            new ReleasedBuild("cbc5f4ff", 10, "this build knows levels up to 10");
+            new ReleasedBuild("3112ca77", 11, "this build knows levels up to 11");
 
     private static final int IMPOSSIBLE = 3;
 
