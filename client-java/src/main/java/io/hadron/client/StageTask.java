@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One attempt at one stage of an instance, or at one of its items. Thread-safe. */
 public interface StageTask {
@@ -102,6 +103,11 @@ public interface StageTask {
         return list;
     }
 
+    /** Returns the names of all dependencies as {@code stage.output}, absent ones too. */
+    default List<String> dependencies() {
+        return Stream.concat(inputs().keySet().stream(), inputLists().keySet().stream()).toList();
+    }
+
     private IllegalArgumentException lacks(String name) {
         if (inputLists().containsKey(name)) {
             return new IllegalArgumentException(name + " is a list; use inputList");
@@ -109,17 +115,17 @@ public interface StageTask {
         if (inputs().containsKey(name)) {
             return new IllegalArgumentException(name + " is a single record; use input");
         }
+        if (dependencies().contains(name)) {
+            return new IllegalArgumentException(
+                    name + " is absent, because its stage has failed or was stopped");
+        }
         return new IllegalArgumentException(
                 "the stage "
                         + stage()
                         + " has no dependency "
                         + name
-                        + (cause().isPresent() ? ", or that output is absent" : "")
                         + "; it has "
-                        + inputs().keySet()
-                        + (inputLists().isEmpty()
-                                ? ""
-                                : " and the lists " + inputLists().keySet()));
+                        + dependencies());
     }
 
     /** Returns whether this is a task of an {@code each} stage. */

@@ -106,6 +106,11 @@ final class ReceivedTask implements StageTask {
     }
 
     @Override
+    public List<String> dependencies() {
+        return shape.getInputsList();
+    }
+
+    @Override
     public Message item() {
         Message item = contents.item();
         return item == null ? StageTask.super.item() : item;

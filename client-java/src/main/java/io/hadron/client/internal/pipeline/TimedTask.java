@@ -127,6 +127,11 @@ final class TimedTask implements StageTask {
     }
 
     @Override
+    public List<String> dependencies() {
+        return task.dependencies();
+    }
+
+    @Override
     public Message item() {
         return task.item();
     }
