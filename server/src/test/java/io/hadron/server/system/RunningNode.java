@@ -22,18 +22,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A node in this process that can be restarted, with a client. */
-final class RunningNode implements AutoCloseable {
+public final class RunningNode implements AutoCloseable {
     static final String EVENTS = "_hadron/events";
     static final String AUDIT = "_hadron/audit";
     static final String METRICS = "_hadron/metrics";
 
     final Map<String, String> settings = new HashMap<>();
     final String address;
-    HadronClient client;
+    public HadronClient client;
     String token = "";
     private @Nullable HadronNode node;
 
-    RunningNode(Path data, Map<String, String> more) throws Exception {
+    public RunningNode(Path data, Map<String, String> more) throws Exception {
         for (String port : List.of("LISTEN", "CONTROLLER", "PEER")) {
             settings.put("HADRON_" + port + "_PORT", Integer.toString(LocalPorts.free()));
         }
@@ -45,7 +45,7 @@ final class RunningNode implements AutoCloseable {
         start();
     }
 
-    void restart() throws Exception {
+    public void restart() throws Exception {
         close();
         start();
     }
@@ -69,7 +69,7 @@ final class RunningNode implements AutoCloseable {
                 "{kind: %s, metadata: {name: %s}, spec: {%s}}".formatted(kind, name, spec));
     }
 
-    void apply(String kind, String name, String spec) {
+    public void apply(String kind, String name, String spec) {
         client.admin().apply(document(kind, name, spec));
     }
 
@@ -83,7 +83,7 @@ final class RunningNode implements AutoCloseable {
         return client.admin().get("Stream", "_hadron", systemStream).getFirst().yaml();
     }
 
-    List<Message> records(String stream) {
+    public List<Message> records(String stream) {
         return records(client, stream);
     }
 

@@ -29,7 +29,7 @@ final class KeySearch {
                     .reversed()
                     .thenComparing(Match::pipeline);
 
-    private final PipelineLeaders leaders;
+    private final Leaders leaders;
     private final InstancesRequest request;
     private final Supplier<CompletableFuture<List<PipelineHead>>> pipelines;
     private final Queue<Page> pages = new ArrayDeque<>();
@@ -38,6 +38,11 @@ final class KeySearch {
     private final CompletableFuture<FoundInstances> result = new CompletableFuture<>();
     private int unanswered;
     private boolean more;
+
+    interface Leaders {
+        CompletableFuture<InstancesResponse> instances(
+                PipelineHead pipeline, int partition, InstancesRequest request);
+    }
 
     /**
      * A request that is still to be sent.
@@ -48,7 +53,7 @@ final class KeySearch {
             PipelineHead pipeline, int partition, InstancesRequest request, int found) {}
 
     KeySearch(
-            PipelineLeaders leaders,
+            Leaders leaders,
             InstancesRequest request,
             Supplier<CompletableFuture<List<PipelineHead>>> pipelines) {
         this.leaders = leaders;

@@ -194,7 +194,8 @@ public final class PipelineCalls implements PipelineAdmin {
         }
         PipelineFindRequest request =
                 PipelineFindRequest.newBuilder().setNamespace(namespace).build();
-        KeySearch search = new KeySearch(leaders, search(filter).build(), () -> findAll(request));
+        KeySearch search =
+                new KeySearch(leaders::instances, search(filter).build(), () -> findAll(request));
         return leaders.await(search::start);
     }
 
