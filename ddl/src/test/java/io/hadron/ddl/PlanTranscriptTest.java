@@ -59,6 +59,7 @@ class PlanTranscriptTest {
                 "problems",
                 "roles",
                 "quotas",
+                "workflows",
                 "workers",
                 "worker-problems"
             })

@@ -2,6 +2,12 @@ package io.hadron.ddl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.MetadataMachine;
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamespaceName;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -111,6 +117,24 @@ class WorkflowRulesTest {
             })
     void accepts(String stages) {
         assertThat(problems(document("go", stages))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, false", "a; ONE, true"})
+    void olderNodesNeverSeeAWorkflowInTheirLog(String stages, boolean tooNew) {
+        var parsed =
+                DdlParser.parse(
+                        List.of(new SourceFile("f", document("go", stages))),
+                        NamespaceName.DEFAULT);
+        var changes = ChangeSet.apply("", parsed.documents(), ChangeSet.Options.NONE);
+        var state =
+                MetadataMachine.apply(
+                                MetadataState.genesis(),
+                                1,
+                                new MetadataCommand.RaiseLevel(null, FeatureLevel.MIRRORS, 0))
+                        .state();
+        assertThat(AccessLevel.isTooNew(state, MetadataCommand.ApplyChangeSet.of(changes, 0)))
+                .isEqualTo(tooNew);
     }
 
     @ParameterizedTest

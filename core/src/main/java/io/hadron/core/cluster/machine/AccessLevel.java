@@ -12,6 +12,7 @@ import io.hadron.core.cluster.planner.LongNames;
 import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.cluster.planner.WorkflowRules;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectRef;
@@ -29,7 +30,7 @@ public final class AccessLevel {
     public static boolean isTooNew(MetadataView view, MetadataCommand command) {
         if (isEarlyWork(view, command)
                 || isEarlyMirror(view, command)
-                || isEarlySchedule(view, command)
+                || isEarlyWorkflow(view, command)
                 || (command instanceof MetadataCommand.ApplyChangeSet named
                         && !LongNames.problems(view, named.changes()).isEmpty())) {
             return true;
@@ -55,8 +56,8 @@ public final class AccessLevel {
     }
 
     private static String need(MetadataView view, MetadataCommand command) {
-        if (isEarlySchedule(view, command)) {
-            return "schedules need feature level " + FeatureLevel.WORKFLOWS;
+        if (isEarlyWorkflow(view, command)) {
+            return "workflows and schedules need feature level " + FeatureLevel.WORKFLOWS;
         }
         if (isEarlyMirror(view, command)) {
             return "links and mirrors need feature level " + FeatureLevel.MIRRORS;
@@ -66,10 +67,11 @@ public final class AccessLevel {
                 : "roles, users and tokens need feature level " + FeatureLevel.ACCESS;
     }
 
-    private static boolean isEarlySchedule(MetadataView view, MetadataCommand command) {
+    private static boolean isEarlyWorkflow(MetadataView view, MetadataCommand command) {
         return view.featureLevel() < FeatureLevel.WORKFLOWS
                 && command instanceof MetadataCommand.ApplyChangeSet apply
-                && named(apply.changes()).anyMatch(ref -> ref.kind() == Kind.SCHEDULE);
+                && (WorkflowRules.areUsedBy(apply.changes())
+                        || named(apply.changes()).anyMatch(ref -> ref.kind() == Kind.SCHEDULE));
     }
 
     private static boolean isEarlyMirror(MetadataView view, MetadataCommand command) {
