@@ -180,7 +180,7 @@ class FindingsTest {
                                 .check(new Caller(broken, Duration.ZERO, ZoneOffset.UTC), "")
                                 .json())
                 .extracting(Finding::kind)
-                .hasSize(11)
+                .hasSize(12)
                 .containsOnly(Kind.CANNOT_CHECK);
     }
 
