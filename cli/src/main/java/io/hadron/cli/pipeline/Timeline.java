@@ -65,7 +65,13 @@ public final class Timeline {
         out.append(Table.oneLine(head(parked))).append('\n');
         line(info.started(), "", "started");
         Map<String, Integer> attempts = new HashMap<>();
+        List<InstanceInfo.Stage> untold = new ArrayList<>(info.stages());
         for (InstanceInfo.Step step : info.timeline()) {
+            for (InstanceInfo.Stage stage : skippedBefore(step)) {
+                if (untold.remove(stage)) {
+                    present(stage);
+                }
+            }
             Integer before =
                     step.kind().equals("FAILED")
                             ? attempts.put(label(step), step.attempt())
@@ -80,11 +86,23 @@ public final class Timeline {
                                     : ""));
         }
         waits();
-        info.stages().forEach(this::present);
+        untold.forEach(this::present);
         new InstanceAdvice(pipeline, info, figures)
                 .lines()
                 .forEach(advice -> out.append(advice).append('\n'));
         return out.toString();
+    }
+
+    /**
+     * A skip has no time, so it stands in the order of the document. After a rerun it stands last.
+     */
+    private List<InstanceInfo.Stage> skippedBefore(InstanceInfo.Step step) {
+        return info.run() > 1 || step.stage().isEmpty()
+                ? List.of()
+                : info.stages().stream()
+                        .takeWhile(stage -> !stage.name().equals(step.stage()))
+                        .filter(stage -> stage.state().equals("SKIPPED"))
+                        .toList();
     }
 
     private static String label(InstanceInfo.Step step) {

@@ -18,7 +18,7 @@ final class Compensation {
         if (!running.isEmpty()) {
             return "waits for the running attempt of "
                     + running
-                    + ", and then for the onFailure stages that apply.";
+                    + ". If that attempt completes the instance, no further stage compensates.";
         }
         String at = String.join(", ", Stages.at(info));
         if (at.isEmpty()) {

@@ -17,10 +17,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Retries, cancels and reruns the instances of the named pipeline. */
 public record InstanceOrders(Call call, String name) {
+    private static final String UNFIT_RETRY =
+            "Apply a revision that fits, retry without --latest, or cancel and then rerun with --latest.";
+    private static final String UNFIT_RERUN = "Rerun from an earlier stage, or without --latest.";
+
     /**
      * Gives parked stages all their attempts again.
      *
@@ -42,7 +47,9 @@ public record InstanceOrders(Call call, String name) {
     }
 
     private void retryOne(String id, boolean latest) {
-        if (!(latest ? admin().retryLatest(name, id) : admin().retry(name, id))) {
+        if (!(latest
+                ? advised(() -> admin().retryLatest(name, id), UNFIT_RETRY)
+                : admin().retry(name, id))) {
             throw OperationFailure.failed(name + " " + id + " is not parked", show(id));
         }
     }
@@ -82,7 +89,7 @@ public record InstanceOrders(Call call, String name) {
                                 + (unfit == 1 ? " instance stays" : " instances stay")
                                 + " parked: "
                                 + retried.unfitReason(),
-                        "apply a revision that fits, retry without --latest, or cancel and then rerun with --latest"));
+                        UNFIT_RETRY));
     }
 
     /**
@@ -155,11 +162,29 @@ public record InstanceOrders(Call call, String name) {
 
     /** Runs an ended instance again from a stage; empty = all stages. */
     public ObjectNode rerun(String id, String from, boolean latest) {
-        return about().put(
-                        "id",
-                        latest
-                                ? admin().rerunLatest(name, id, from)
-                                : admin().rerun(name, id, from));
+        InstanceInfo before = from.isEmpty() ? null : admin().instance(name, id);
+        String run =
+                latest
+                        ? advised(() -> admin().rerunLatest(name, id, from), UNFIT_RERUN)
+                        : admin().rerun(name, id, from);
+        if (before != null && (before.cancelling() || before.state().equals("COMPENSATED"))) {
+            call.say(
+                    "warning: the stages before "
+                            + from
+                            + " do not run again, even if the compensation has undone their work");
+        }
+        return about().put("id", run);
+    }
+
+    /** A revision that does not fit shares its error code with other refusals. */
+    private static <T> T advised(Supplier<T> order, String advice) {
+        try {
+            return order.get();
+        } catch (HadronException.Conflict e) {
+            throw e.fault().message().contains(": revision ")
+                    ? HadronException.of(e.fault().withAdvice(advice))
+                    : e;
+        }
     }
 
     private long change(InstanceChoice.ParkedFor chosen, Predicate<String> order) {

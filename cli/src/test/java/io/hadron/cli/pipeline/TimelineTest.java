@@ -1,0 +1,200 @@
+package io.hadron.cli.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceInfo.Items;
+import io.hadron.client.admin.InstanceInfo.Output;
+import io.hadron.client.admin.InstanceInfo.Stage;
+import io.hadron.client.admin.InstanceInfo.Step;
+import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.pipeline.PipelineJson;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class TimelineTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    private static final PipelineInfo FIGURES =
+            new PipelineInfo(
+                    "shop/p",
+                    "shop/orders",
+                    2,
+                    false,
+                    0,
+                    0,
+                    new PipelineInfo.Instances(3, 0, 0, 0, 0, 0, 0, 0, 0, 3, 4, 5, 6, 0),
+                    List.of(
+                            new PipelineInfo.Stage(
+                                    "approval",
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    Duration.ZERO,
+                                    List.of(),
+                                    true,
+                                    3,
+                                    7)),
+                    List.of(),
+                    Map.of());
+
+    @Test
+    void aWaitTellsItsLimitAndItsEvent() {
+        assertThat(text("it's", List.of(approval("WAITING", "order.approved"))))
+                .contains(
+                        "at approval",
+                        "waits for the event order.approved until 2026-01-0",
+                        "(2d0h left)")
+                .endsWith("hadron pub shop/orders '{}' --type order.approved --key='it'\\''s'\n");
+        assertThat(text("k", List.of(approval("WAITING"))))
+                .contains("sleeps until")
+                .doesNotContain("hadron");
+    }
+
+    @Test
+    void adviceGuessesNeitherKeyNorType() {
+        assertThat(
+                        List.of(
+                                text(null, List.of(approval("WAITING", "a.*"))),
+                                text("k".repeat(256), List.of(approval("WAITING", "yes", "no"))),
+                                text("a\nb", List.of(approval("WAITING", "a.>")))))
+                .allMatch(text -> text.endsWith("--type TYPE --key KEY\n"));
+    }
+
+    @Test
+    void aParkedWaitIsRetriedUnlessItHasNoKey() {
+        List<Stage> parked = List.of(approval("PARKED", "yes"));
+        assertThat(text("k", parked, step("FAILED", "approval", 0, "late", null)))
+                .contains(
+                        "approval waited 2s \"late\"",
+                        "--type yes --key k",
+                        "revision 2: hadron pipeline retry shop/p 0/1 --latest");
+        assertThat(
+                        text(
+                                null,
+                                parked,
+                                step("FAILED", "approval", 0, "no event can end this wait", null)))
+                .contains("pipeline cancel")
+                .doesNotContain("pipeline retry");
+    }
+
+    @Test
+    void itemsAreToldApart() {
+        List<Stage> stages =
+                List.of(
+                        stage("check", "SKIPPED", "a.b is absent", null),
+                        stage(
+                                "pick",
+                                "FAILED",
+                                "",
+                                new Items(3, 2, 1),
+                                new Output("box", "", 0, true, -1, 2)),
+                        stage("ship", "STOPPED", "pick was given up", null));
+        assertThat(
+                        text(
+                                "k",
+                                stages,
+                                step("FAILED", "pick", 1, "busy", 0),
+                                step("FAILED", "pick", 5, "gone", 2),
+                                step("GIVEN_UP", "pick", 5, "gone", 2)))
+                .endsWith(
+                        """
+                        check skipped: a.b is absent
+                        pick[0] attempt 1 by w, 2s "busy"
+                        pick[2] attempt 5 by w, 2s "gone"
+                        pick[2] given up
+                        pick 2 of 3 items done, 1 given up -> box (2 records)
+                        ship stopped: pick was given up
+                        """);
+    }
+
+    @Test
+    void stagesWithoutAWorkerNameNone() {
+        List<Stage> stages =
+                List.of(
+                        approval("DONE", "yes"),
+                        stage("nap", "DONE", "", null),
+                        stage(
+                                "pick",
+                                "DONE",
+                                "",
+                                new Items(0, 0, 0),
+                                new Output("box", "shop/boxes", 0, true, -1, 0)));
+        assertThat(
+                        text(
+                                "k",
+                                stages,
+                                stages.stream()
+                                        .map(stage -> step("DONE", stage.name(), 0, "", null))
+                                        .toArray(Step[]::new)))
+                .endsWith(
+                        "approval got its event after 2s\nnap slept for 2s\npick done, without items -> box (0 records)\n");
+    }
+
+    @Test
+    void theListAsksForNoWorkerOfAWait() {
+        assertThat(PipelineText.of(PipelineJson.of(FIGURES)).replaceAll(" +", " "))
+                .contains("3 waiting", "4 compensated", "5 ignored as duplicate", "6 unclaimed")
+                .endsWith("approval - - 3 0 0 7 0 - -\n");
+    }
+
+    /** Returns the timeline without its times and its padding. */
+    private static String text(@Nullable String key, List<Stage> stages, Step... steps) {
+        var info =
+                new InstanceInfo(
+                        "0/1",
+                        1,
+                        "RUNNING",
+                        1,
+                        new InstanceInfo.Origin(key, null, null),
+                        NOW,
+                        null,
+                        null,
+                        null,
+                        stages,
+                        List.of(steps),
+                        NOW);
+        return Timeline.text("shop/p", info, FIGURES)
+                .replaceAll("(?m)^[0-9:. ]+", "")
+                .replaceAll(" +", " ");
+    }
+
+    private static Stage approval(String state, String... types) {
+        return new Stage(
+                "approval",
+                state,
+                0,
+                NOW.plus(Duration.ofDays(2)),
+                "",
+                List.of(),
+                List.of(),
+                "",
+                List.of(types),
+                null);
+    }
+
+    private static Stage stage(
+            String name, String state, String detail, @Nullable Items items, Output... outputs) {
+        return new Stage(
+                name, state, 0, null, "", List.of(), List.of(outputs), detail, List.of(), items);
+    }
+
+    private static Step step(
+            String kind, String stage, int attempt, String text, @Nullable Integer index) {
+        return new Step(
+                NOW,
+                kind,
+                stage,
+                attempt,
+                Duration.ofSeconds(2),
+                attempt == 0 ? "" : "w",
+                text,
+                index);
+    }
+}
