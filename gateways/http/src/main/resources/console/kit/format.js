@@ -20,9 +20,6 @@ export const count = orUnknown(WHOLE.format);
 export const compact = orUnknown((value) =>
   Math.abs(value) < 1 ? String(Number(value.toPrecision(2))) : SHORT.format(value).replace('K', 'k'));
 
-/** 42% for 0.42 */
-export const percent = orUnknown((share) => `${Math.round(share * 100)}%`);
-
 /** 1.5 MiB */
 export const bytes = orUnknown((value) => {
   const unit = Math.min(Math.floor(Math.log2(Math.max(value, 1)) / 10), BYTE_UNITS.length - 1);

@@ -1,12 +1,13 @@
 // Parts that the lists of named objects share.
 
 import { useEffect } from 'preact/hooks';
-import { Button } from './controls.js';
+import { Button, Search } from './controls.js';
 import { Empty } from './empty.js';
-import { count } from './format.js';
+import { count, plural } from './format.js';
 import { classes, html } from './html.js';
+import { Toolbar } from './page.js';
 import { usePoll } from './poll.js';
-import { setParams } from './router.js';
+import { setParams, useParam } from './router.js';
 
 /** @typedef {{namespace: string, name: string}} Named */
 
@@ -49,6 +50,16 @@ export function matching(objects, search) {
 /** @param {{of: Named, href: string}} props */
 export function NameLink({ of: { namespace, name }, href }) {
   return html`<a class="list-name" href=${href} tabindex="-1"><span>${namespace}/</span>${name}</a>`;
+}
+
+/** @param {{noun: string, rows?: unknown[]}} props */
+export function NameSearch({ noun, rows }) {
+  const [search, setSearch] = useParam('search');
+  return html`
+    <${Toolbar}>
+      <${Search} value=${search} onChange=${setSearch} placeholder="Search ${noun}s" />
+      <span class="label">${rows && plural(rows.length, noun)}</span>
+    <//>`;
 }
 
 export function NoSuchName() {

@@ -56,11 +56,6 @@ export function useNamespace() {
   return useParam('ns')[0];
 }
 
-/** @param {string} chosen @param {string} namespace */
-export function inNamespace(chosen, namespace) {
-  return chosen ? namespace === chosen : namespace !== '_hadron';
-}
-
 /**
  * Returns the link to an object's page, or to its document if the kind has no page.
  * @param {string} kind

@@ -1,17 +1,18 @@
-import { Button, Search } from '../../kit/controls.js';
+import { Button } from '../../kit/controls.js';
 import { Empty } from '../../kit/empty.js';
-import { count, plural } from '../../kit/format.js';
+import { plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
-import { Page, Toolbar } from '../../kit/page.js';
+import { countColumn, fullName, matching, NameLink, NameSearch, NoSuchName } from '../../kit/lists.js';
+import { Page } from '../../kit/page.js';
 import { usePoll } from '../../kit/poll.js';
 import { href, objectHref, useNamespace, useParam } from '../../kit/router.js';
 import { Table } from '../../kit/table.js';
-import { lookOf, nameOf, PipelineBadge, pipelineState, stageState } from './model.js';
+import { lookOf, PipelineBadge, pipelineState, stageState } from './model.js';
 
 /** @import { Pipeline } from './model.js' */
 
 /** @param {Pipeline} pipeline */
-const linkTo = (pipeline) => objectHref('Pipeline', nameOf(pipeline));
+const linkTo = (pipeline) => objectHref('Pipeline', fullName(pipeline));
 
 /** @param {Pipeline} pipeline */
 function stageStrip(pipeline) {
@@ -26,11 +27,7 @@ function stageStrip(pipeline) {
 
 /** @type {import('../../kit/table.js').Column<Pipeline>[]} */
 const COLUMNS = [
-  {
-    title: 'Pipeline',
-    cell: (row) => html`<a href=${linkTo(row)}><span class="muted">${row.namespace}/</span>${row.name}</a>`,
-    sort: nameOf,
-  },
+  { title: 'Pipeline', cell: (row) => html`<${NameLink} of=${row} href=${linkTo(row)} />`, sort: fullName },
   { title: 'State', width: 150, cell: (row) => html`<${PipelineBadge} pipeline=${row} />`, sort: pipelineState },
   { title: 'Stages', width: 170, optional: true, cell: stageStrip },
   {
@@ -38,17 +35,17 @@ const COLUMNS = [
     optional: true,
     cell: (row) => html`<a href=${objectHref('Stream', row.input)}>${row.input}</a>`,
   },
-  { title: 'Unread', numeric: true, optional: true, cell: (row) => count(row.lag), sort: (row) => row.lag },
-  { title: 'Open', numeric: true, width: 88, cell: (row) => count(row.open), sort: (row) => row.open },
-  { title: 'Parked', numeric: true, width: 88, cell: (row) => count(row.parked), sort: (row) => row.parked },
-  { title: 'Done', numeric: true, optional: true, cell: (row) => count(row.done), sort: (row) => row.done },
+  { ...countColumn('Unread', (row) => row.lag), optional: true },
+  { ...countColumn('Open', (row) => row.open), width: 88 },
+  { ...countColumn('Parked', (row) => row.parked), width: 88 },
+  { ...countColumn('Done', (row) => row.done), optional: true },
 ];
 
 export default function PipelinesPage() {
-  const [filter, setFilter] = useParam('q');
+  const [search] = useParam('search');
   /** @type {import('../../kit/poll.js').Loaded<Pipeline[]>} */
   const { data, error } = usePoll('/pipelines', { namespace: useNamespace() });
-  const rows = data?.filter((row) => nameOf(row).toLowerCase().includes(filter.trim().toLowerCase()));
+  const rows = data && matching(data, search);
   const none = data?.length === 0;
   const create = html`
     <${Button} icon="plus" kind=${none ? 'primary' : undefined}
@@ -56,14 +53,12 @@ export default function PipelinesPage() {
   const empty = none
     ? html`<${Empty} icon="workflow" text="No pipelines yet. Declare one, or watch the demo."
         action=${create} command="hadron demo pipeline --keep" />`
-    : html`<${Empty} icon="search" text="No pipeline has such a name."
-        action=${html`<${Button} onClick=${() => setFilter('')}>Clear the filter<//>`} />`;
+    : html`<${NoSuchName} />`;
 
   return html`
     <${Page} title="Pipelines" actions=${!none && create}>
-      ${!none && html`
-        <${Toolbar}><${Search} placeholder="Filter by name" value=${filter} onChange=${setFilter} /><//>`}
+      ${!none && html`<${NameSearch} noun="pipeline" rows=${rows} />`}
       <${Table} label="Pipelines" columns=${COLUMNS} rows=${rows} error=${error} empty=${empty}
-        rowKey=${nameOf} href=${linkTo} />
+        rowKey=${fullName} href=${linkTo} />
     <//>`;
 }

@@ -1,11 +1,9 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { path } from '../../kit/api.js';
-import { Search } from '../../kit/controls.js';
 import { Empty } from '../../kit/empty.js';
-import { plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
-import { countColumn, fullName, matching, NameLink, NoSuchName, useList } from '../../kit/lists.js';
-import { Page, Toolbar } from '../../kit/page.js';
+import { countColumn, fullName, matching, NameLink, NameSearch, NoSuchName, useList } from '../../kit/lists.js';
+import { Page } from '../../kit/page.js';
 import { usePoll } from '../../kit/poll.js';
 import { objectHref, useNamespace, useParam } from '../../kit/router.js';
 import { commandLine } from '../../kit/shell.js';
@@ -26,7 +24,7 @@ const SCROLLING_MS = 300;
 
 export default function StreamList() {
   const namespace = useNamespace();
-  const [search, setSearch] = useParam('search');
+  const [search] = useParam('search');
   /** @type {Loaded<Stream[]>} */
   const streams = useList('/streams', { namespace });
   /** @type {Loaded<Group[]>} */
@@ -39,10 +37,7 @@ export default function StreamList() {
       command=${commandLine(['pub', namespace ? `${namespace}/orders` : 'orders', '--create', 'hello'])} />`;
   return html`
     <${Page} title="Streams" actions=${html`<${CreateStream} label="Create stream" kind="primary" />`}>
-      <${Toolbar}>
-        <${Search} value=${search} onChange=${setSearch} placeholder="Search streams" />
-        <span class="label">${rows && plural(rows.length, 'stream')}</span>
-      <//>
+      <${NameSearch} noun="stream" rows=${rows} />
       <${Table} label="Streams" columns=${columns} rows=${rows} error=${streams.error ?? groups.error}
         rowKey=${fullName} href=${(/** @type {Stream} */ stream) => objectHref('Stream', fullName(stream))}
         empty=${search ? html`<${NoSuchName} />` : none} />

@@ -1,11 +1,9 @@
-import { Search } from '../../kit/controls.js';
 import { Command } from '../../kit/copy.js';
 import { Empty } from '../../kit/empty.js';
-import { plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
-import { fullName, matching, NameLink, NoSuchName } from '../../kit/lists.js';
+import { fullName, matching, NameLink, NameSearch, NoSuchName } from '../../kit/lists.js';
 import { Notes, useReport } from '../../kit/notes.js';
-import { Page, Toolbar } from '../../kit/page.js';
+import { Page } from '../../kit/page.js';
 import { objectHref, useNamespace, useParam } from '../../kit/router.js';
 import { Notice, State } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
@@ -67,7 +65,7 @@ export function Cause({ of: { state, error, waitsFor } }) {
  */
 export function WorkList({ kind, columns, create, empty, reversed }) {
   const noun = kind.toLowerCase();
-  const [search, setSearch] = useParam('search');
+  const [search] = useParam('search');
   const { data, error } = useReport(`/${noun}s`, { namespace: useNamespace() });
   const rows = data && matching(reversed ? [...data.json].reverse() : data.json, search);
   const link = (/** @type {Status} */ row) => objectHref(kind, fullName(row));
@@ -82,10 +80,7 @@ export function WorkList({ kind, columns, create, empty, reversed }) {
   return html`
     <${Page} title="${kind}s" actions=${create}>
       <${Notes} notes=${data?.notes} />
-      <${Toolbar}>
-        <${Search} value=${search} onChange=${setSearch} placeholder="Search ${noun}s" />
-        <span class="label">${rows && plural(rows.length, noun)}</span>
-      <//>
+      <${NameSearch} noun=${noun} rows=${rows} />
       <${Table} label="${kind}s" columns=${all} rows=${rows} error=${error} rowKey=${fullName} href=${link}
         empty=${search ? html`<${NoSuchName} />` : html`<${Empty} ...${none} />`} />
     <//>`;
