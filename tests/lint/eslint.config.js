@@ -21,6 +21,10 @@ export default [
           message: 'Contents of messages must stay text: build elements with the html tag.',
         },
         { selector: 'TemplateElement[value.raw=/ style="/]', message: 'Use a class, or a style object.' },
+        {
+          selector: ':not(TaggedTemplateExpression) > TemplateLiteral > TemplateElement[value.raw=/\\n /]',
+          message: 'The node drops the indentation of each line that it serves.',
+        },
       ],
     },
   },

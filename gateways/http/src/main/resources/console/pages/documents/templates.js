@@ -1,3 +1,5 @@
+/* eslint-disable no-restricted-syntax -- the node keeps the indentation of this file */
+
 /** @type {Record<string, (namespace: string) => string>} */
 const TEMPLATES = {
   Stream: (namespace) => `kind: Stream

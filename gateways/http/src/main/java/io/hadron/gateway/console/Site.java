@@ -23,6 +23,11 @@ final class Site {
     private static final Pattern COMMENT =
             Pattern.compile("(?ms)^ */\\*.*?\\*/|^ *// [^\\r\\n]*|/\\*\\* @type .*?\\*/ ?");
 
+    private static final Pattern INDENTATION = Pattern.compile("(?m)^ +");
+
+    /** Holds YAML, which needs its indentation. ESLint keeps such text out of other scripts. */
+    private static final String TEMPLATES = "pages/documents/templates.js";
+
     /** The build unpacks the fonts and the sprite to this folder. */
     private static final String UNPACKED = "console-assets/";
 
@@ -44,7 +49,7 @@ final class Site {
         Icons icons = new Icons();
         for (String name : names) {
             if (name.endsWith(".js") || name.endsWith(".svg")) {
-                String text = withoutComments(Resources.text(FOLDER + name));
+                String text = trimmed(name);
                 icons.collect(text);
                 add(name, text);
             }
@@ -82,6 +87,11 @@ final class Site {
         files.put(name, new StaticFile(name, text.getBytes(UTF_8)));
     }
 
+    private static String trimmed(String name) throws IOException {
+        String text = withoutComments(Resources.text(FOLDER + name));
+        return name.equals(TEMPLATES) ? text : INDENTATION.matcher(text).replaceAll("");
+    }
+
     /** Comments are a tenth of the download. Line numbers stay, for stack traces. */
     private static String withoutComments(String text) {
         return COMMENT.matcher(text)
@@ -104,7 +114,7 @@ final class Site {
                 Comparator.comparingInt(name -> STYLE_ORDER.indexOf(name.split("/", 2)[0]));
         for (String name : names.stream().sorted(byFolder).toList()) {
             if (name.endsWith(".css")) {
-                joined.append('\n').append(withoutComments(Resources.text(FOLDER + name)));
+                joined.append('\n').append(trimmed(name));
             }
         }
         return joined.toString();

@@ -79,6 +79,15 @@ class ConsoleFilesTest {
     }
 
     @Test
+    void scriptsKeepTheirLineNumbersAndOnlyYamlKeepsItsIndentation() throws IOException {
+        assertThat(stranger.get("/console/kit/table.js").text())
+                .hasLineCount((int) Resources.text("console/kit/table.js").lines().count())
+                .doesNotContain("\n ");
+        assertThat(stranger.get("/console/pages/documents/templates.js").text())
+                .contains("\n  partitions: 3");
+    }
+
+    @Test
     void theWholeConsoleHasAtMost300KbCompressed() throws IOException {
         List<String> files = new ArrayList<>(scripts());
         files.add("index.html");
