@@ -5,6 +5,8 @@ import { useKey } from './keys.js';
 
 /** @import { Children } from './html.js' */
 
+const FIELD = ':is(input, textarea, select):enabled';
+
 /**
  * Details beside a list. The list stays usable, so `j` and `k` step through its rows.
  * @param {{title: Children, subtitle?: Children, actions?: Children, onClose: () => void,
@@ -46,7 +48,7 @@ export function Modal({ onClose, children, ...rest }) {
   useLayoutEffect(() => {
     const element = dialog.current;
     element?.showModal();
-    const first = ['[autofocus]', ':is(input, textarea, select):enabled', '.button-primary:enabled']
+    const first = ['[autofocus]', `${FIELD}:not([type=checkbox])`, FIELD, '.button-primary:enabled']
       .map((selector) => element?.querySelector(selector))
       .find(Boolean);
     if (first instanceof HTMLElement) first.focus();

@@ -23,7 +23,7 @@ import { useKeySearch } from './key-search.js';
 const INSTANCE_COLUMNS = [
   { title: 'Pipeline', width: 176, cell: ({ pipeline }) => pipeline },
   { title: 'Instance id', width: 96, optional: true, mono: true, cell: ({ id }) => id },
-  { title: 'State', width: 140, cell: (row) => html`<${Badge} state=${rowState(row)} />` },
+  { title: 'State', width: 148, cell: (row) => html`<${Badge} state=${rowState(row)} />` },
   { title: 'Stage', width: 128, optional: true, cell: ({ at }) => at },
   { title: 'Reason', cell: ({ reason }) => html`<${Text} value=${reason} />` },
   { title: 'Started', width: 168, optional: true, cell: ({ started }) => html`<${Time} value=${started} />` },

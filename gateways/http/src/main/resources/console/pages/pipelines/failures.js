@@ -58,8 +58,9 @@ export function Failures({ pipeline }) {
   const causes = data?.reasons.filter((cause) => !stage || cause.stage === stage) ?? [];
   const chosen = causes.filter((cause) => reason && cause.reason === reason);
   const atStage = stage ? pipeline.stages.find((each) => each.name === stage)?.parked ?? 0 : pipeline.parked;
-  const withReason = data?.complete ? chosen.reduce((sum, cause) => sum + cause.count, 0) : undefined;
-  const amount = reason ? withReason : atStage;
+  // The figure of an `each` stage counts items, so the number of instances comes from the causes.
+  const matches = data?.complete ? (reason ? chosen : causes).reduce((sum, cause) => sum + cause.count, 0) : undefined;
+  const amount = reason || stage ? matches : pipeline.parked;
   const unavailable = (key && 'Clear the key first, or open its instance.')
     || (amount === 0 ? 'No parked instance matches the filters.' : '');
   const selection = { name, stage, reason, amount, unavailable };

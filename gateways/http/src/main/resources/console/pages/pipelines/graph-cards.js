@@ -3,6 +3,7 @@ import { classes, html } from '../../kit/html.js';
 import { Icon } from '../../kit/icon.js';
 import { objectHref } from '../../kit/router.js';
 import { visible } from '../../kit/text.js';
+import { conditionOf, stageIn, waitText } from './flow.js';
 import { lacksWorker, lookOf, stageState } from './model.js';
 import { formatRate } from './rates.js';
 
@@ -46,29 +47,36 @@ export function InputCard({ pipeline, triggers, rate }) {
 }
 
 /**
- * @param {{stage: import('./model.js').Stage, pipeline: Pipeline, rate?: number, removed: boolean,
+ * @param {{stage: import('./model.js').Stage, pipeline: Pipeline, spec: import('./model.js').Spec, rate?: number,
  *   selected: boolean, onClick: () => void}} props
  */
-export function StageCard({ stage, pipeline, rate, removed, selected, onClick }) {
-  const { name, waiting, inFlight, parked, workers, oldestMs } = stage;
+export function StageCard({ stage, pipeline, spec, rate, selected, onClick }) {
+  const { name, wait, parked, workers, oldestMs } = stage;
+  const declared = stageIn(spec, name);
+  const condition = declared && conditionOf(spec, declared);
   const { tone, icon } = lookOf(stageState(stage, pipeline));
   const starved = lacksWorker(stage);
-  const caption = [
-    removed && 'removed',
-    workers.length > 0 ? plural(workers.length, 'worker') : 'no worker',
-    oldestMs >= NOTABLE_WAIT_MS && `oldest ${duration(oldestMs)}`,
+  const troubled = parked > 0 || starved;
+  const counts = [
+    { label: 'waiting', value: stage.waiting + stage.awaiting, tone: starved && 'warning' },
+    wait ? { label: 'done', value: stage.done } : { label: 'running', value: stage.inFlight },
+    { label: 'parked', value: parked, tone: 'bad' },
   ];
+  // A wait has no worker, and is old by design.
+  const caption = [
+    !declared && 'removed',
+    declared?.await && waitText(declared.await),
+    !wait && (workers.length > 0 ? plural(workers.length, 'worker') : 'no worker'),
+    !wait && oldestMs >= NOTABLE_WAIT_MS && `oldest ${duration(oldestMs)}`,
+  ].filter(Boolean).join(' · ');
   return html`
-    <button type="button" class=${classes('graph-card', tone, (parked > 0 || starved) && 'troubled')}
-      aria-label=${`${name}: ${count(waiting)} waiting, ${count(inFlight)} running, ${count(parked)} parked`}
-      aria-pressed=${selected} onClick=${onClick}>
-      <${Head} icon=${icon} name=${name} rate=${rate} />
-      <${Count} label="waiting" value=${waiting} tone=${starved && 'warning'} />
-      <${Count} label="running" value=${inFlight} />
-      <${Count} label="parked" value=${parked} tone="bad" />
+    ${condition && html`<p class="graph-condition truncate" title=${condition}>${condition}</p>`}
+    <button type="button" aria-pressed=${selected} onClick=${onClick}
+      class=${classes('graph-card', tone, wait && 'wait', declared?.each && 'each', troubled && 'troubled')}
+      aria-label="${name}: ${counts.map(({ label, value }) => `${count(value)} ${label}`).join(', ')}">
+      <${Head} icon=${wait && tone === 'neutral' ? 'clock' : icon} name=${name} rate=${rate} />
+      ${counts.map((each) => html`<${Count} ...${each} />`)}
     </button>
-    <p class=${classes('graph-caption truncate', starved && 'warning toned')}>
-      ${caption.filter(Boolean).join(' · ')}
-    </p>
+    <p class=${classes('graph-caption truncate', starved && 'warning toned')} title=${caption}>${caption}</p>
   `;
 }

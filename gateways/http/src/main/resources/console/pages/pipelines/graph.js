@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { classes, html } from '../../kit/html.js';
+import { EDGE_KINDS, kindOf, sourcesOf, stageIn } from './flow.js';
 import { InputCard, StageCard } from './graph-cards.js';
 import { GraphMap } from './graph-map.js';
 import { CARD, layOut } from './layout.js';
@@ -11,7 +12,7 @@ import { INPUT } from './rates.js';
 /** Below this scale the labels are too small, so the graph scrolls. */
 const SMALLEST_SCALE = 0.9;
 
-/** Room around a card for its focus ring, and below it for its caption. */
+/** Room around a card for its focus ring, above it for its condition, and below it for its caption. */
 const RING = 4;
 const CAPTION = 20;
 
@@ -22,9 +23,9 @@ const CAPTION = 20;
  * @returns {import('./layout.js').Vertex[]}
  */
 function verticesOf(pipeline, spec) {
-  const declared = spec.stages.map(({ name, after = [], dependencies = [] }) => {
-    const sources = [...after, ...dependencies.map((output) => output.split('.')[0])];
-    return { name, after: sources.length > 0 ? sources : [INPUT] };
+  const declared = spec.stages.map((stage) => {
+    const sources = sourcesOf(stage);
+    return { name: stage.name, after: sources.length > 0 ? sources : [INPUT] };
   });
   const removed = pipeline.stages.filter((stage) => !declared.some(({ name }) => name === stage.name));
   return [{ name: INPUT, after: [] }, ...declared, ...removed.map(({ name }) => ({ name, after: [] }))];
@@ -67,6 +68,31 @@ function useReveal(viewport, selected) {
   }, [viewport, selected]);
 }
 
+/** @param {{kind: typeof EDGE_KINDS[number], x: number, y: number}} props */
+function Sign({ kind, x, y }) {
+  return html`
+    <g class="graph-sign ${kind.name}" transform="translate(${x} ${y})" aria-hidden="true">
+      <circle r="8" /><text y="4">${kind.sign}</text>
+    </g>
+  `;
+}
+
+/** @param {{kinds: typeof EDGE_KINDS}} props */
+function Legend({ kinds }) {
+  return kinds.length > 0 && html`
+    <div class="graph-legend row wrap label">
+      ${kinds.map((kind) => html`
+        <span class="row">
+          <svg width="56" height="18">
+            <path class="graph-edge ${kind.name}" d="M0 9H56" /><${Sign} kind=${kind} x=${28} y=${9} />
+          </svg>
+          ${kind.meaning}
+        </span>
+      `)}
+    </div>
+  `;
+}
+
 /**
  * @param {{pipeline: Pipeline, spec: Spec, rates: import('./rates.js').Rates, selected: string,
  *   onSelect: (stage: string) => void}} props
@@ -77,7 +103,8 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
   // Each answer brings new objects, so the text of the shape decides on a new layout.
   const shape = JSON.stringify(verticesOf(pipeline, spec));
   const layout = useMemo(() => layOut(JSON.parse(shape), room), [shape, room]);
-  const { width, height, cards, edges } = layout;
+  const { width, height, cards } = layout;
+  const edges = layout.edges.map((edge) => ({ ...edge, kind: kindOf(spec, edge) }));
   const [pointed, setPointed] = useState('');
   useReveal(viewport, selected);
 
@@ -88,18 +115,20 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
     const stage = pipeline.stages.find((each) => each.name === name);
     if (!stage) return null;
     return html`
-      <${StageCard} ...${shared} stage=${stage} removed=${!spec.stages.some((each) => each.name === name)}
+      <${StageCard} ...${shared} stage=${stage} spec=${spec}
         selected=${name === selected} onClick=${() => onSelect(name === selected ? '' : name)} />
     `;
   }
 
-  /** @param {import('./layout.js').Edge} edge */
-  function curve({ from, to, path }) {
-    const flowing = !pipeline.paused && Boolean(rates.get(from));
+  /** @param {typeof edges[number]} edge */
+  function curve({ from, to, path, kind }) {
+    // Most instances pass a conditional stage by, so its own rate decides.
+    const conditional = kind?.name === 'optional' || stageIn(spec, to)?.onFailure?.length;
+    const flowing = !pipeline.paused && Boolean(rates.get(conditional ? to : from));
     const focus = pointed || selected;
     const emphasis = focus && (focus === from || focus === to ? 'near' : 'far');
     return html`
-      <g key=${`${from} ${to}`} class=${classes('graph-edge', emphasis)}>
+      <g key=${`${from} ${to}`} class=${classes('graph-edge', kind?.name, emphasis)}>
         <path d=${path} />
         ${flowing && html`<path class="graph-flow" d=${path} />`}
       </g>
@@ -112,11 +141,12 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
         <svg role="group" aria-label="Stages" viewBox=${`0 0 ${width} ${height}`}
           style=${{ minWidth: `${width * SMALLEST_SCALE}px`, maxWidth: `${width}px` }}>
           ${edges.map(curve)}
+          ${edges.map((edge) => edge.kind && html`<${Sign} ...${edge} />`)}
           ${cards.map(({ name, x, y }) => html`
             <g key=${name} transform=${`translate(${x} ${y})`}
               onPointerEnter=${() => setPointed(name)} onPointerLeave=${() => setPointed('')}>
-              <foreignObject x=${-RING} y=${-RING} width=${CARD.width + 2 * RING}
-                height=${CARD.height + 2 * RING + CAPTION}>${card(name)}</foreignObject>
+              <foreignObject x=${-RING} y=${-RING - CAPTION} width=${CARD.width + 2 * RING}
+                height=${CARD.height + 2 * (RING + CAPTION)}>${card(name)}</foreignObject>
               ${edges.some(({ to }) => to === name) &&
               html`<circle class="graph-port" cy=${CARD.height / 2} r="3" />`}
               ${edges.some(({ from }) => from === name) &&
@@ -126,6 +156,7 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
         </svg>
       </div>
       <${GraphMap} layout=${layout} pipeline=${pipeline} viewport=${viewport} />
+      <${Legend} kinds=${EDGE_KINDS.filter((kind) => edges.some((edge) => edge.kind === kind))} />
     </div>
   `;
 }

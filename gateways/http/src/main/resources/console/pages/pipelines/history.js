@@ -8,12 +8,26 @@ import { lookOf } from './model.js';
 
 /** @import { Instance, Output, Step } from './model.js' */
 
+const ORDERS = ['RETRIED', 'RERUN', 'REVISED', 'COMPENSATING'];
+const ENDS = ['DONE', 'GIVEN_UP', 'PARKED'];
+const TEXT_IN_WORDS = ['DEAD_LETTERED', 'REVISED'];
+
 /** @param {Step} step @param {Instance} instance */
-function words({ kind, attempt, tookMs, text }, instance) {
+function words(step, instance) {
+  const { kind, attempt, text } = step;
+  const stage = instance.stages.find(({ name }) => name === step.stage);
+  const took = duration(step.tookMs);
   switch (kind) {
     case 'STARTED': return 'Started';
-    case 'DONE': return `done in ${duration(tookMs)}${attempt > 1 ? `, at attempt ${attempt}` : ''}`;
-    case 'FAILED': return `attempt ${attempt} failed after ${duration(tookMs)}`;
+    case 'DONE':
+      if (attempt === 0 && stage?.awaits.length) return `waited ${took}`;
+      if (stage?.items != null) return `all items done in ${took}`;
+      return `done in ${took}${attempt > 1 ? `, at attempt ${attempt}` : ''}`;
+    case 'FAILED': return `${attempt === 0 ? 'wait' : `attempt ${attempt}`} failed after ${took}`;
+    case 'RECEIVED': return 'event received';
+    case 'GIVEN_UP': return 'given up';
+    case 'COMPENSATING': return 'cancellation with compensation ordered';
+    case 'REVISED': return `moved to revision ${text}`;
     case 'RERUN': return `run ${attempt} ordered`;
     case 'DEAD_LETTERED':
       return html`given up: <a href=${href(`/dlq/${instance.pipeline}`, { pipeline: true })}>${text}</a>`;
@@ -22,23 +36,27 @@ function words({ kind, attempt, tookMs, text }, instance) {
 }
 
 /** @param {Output} output */
-function outputLink({ name, stream, partition, offset, placed }) {
+function outputLink({ name, stream, partition, offset, placed, count }) {
   const message = offset >= 0 && `${partition}/${offset}`;
+  const place = html`
+    ${Number(count) > 1 && 'the first at '}
+    <a class="mono" href=${objectHref('Stream', stream, { message })}>${stream}/${message || partition}</a>
+    ${!placed && html`<span class="muted"> is on its way</span>`}`;
   return html`
     <div>
       <span class="muted">output ${name}: </span>
-      <a class="mono" href=${objectHref('Stream', stream, { message })}>${stream}/${message || partition}</a>
-      ${!placed && html`<span class="muted"> is on its way</span>`}
+      ${count !== null && `${plural(count, 'record')}${count > 0 ? ', ' : ''}`}
+      ${count !== 0 && (stream ? place : 'for later stages only')}
     </div>`;
 }
 
 /**
- * The broker keeps only the outputs of a stage's last completion.
+ * The broker keeps only the outputs of a stage's last completion. A list that was given up has those of its done items.
  * @param {Step} step
  * @param {Instance} instance
  */
 function outputsOf(step, { timeline, stages }) {
-  const last = timeline.findLast(({ kind, stage }) => kind === 'DONE' && stage === step.stage);
+  const last = timeline.findLast(({ kind, stage }) => ENDS.includes(kind) && stage === step.stage);
   return step === last ? stages.find(({ name }) => name === step.stage)?.outputs ?? [] : [];
 }
 
@@ -48,14 +66,14 @@ function outputsOf(step, { timeline, stages }) {
  * @param {Step[]} earlier
  */
 function droppedBefore(step, earlier) {
-  const previous = earlier.findLast(({ stage }) => stage === step.stage);
+  const previous = earlier.findLast(({ stage, index }) => stage === step.stage && index === step.index);
   return step.kind === 'FAILED' && previous?.kind === 'FAILED' ? step.attempt - previous.attempt - 1 : 0;
 }
 
 /** @param {{instance: Instance}} props */
 export function History({ instance }) {
   useZone();
-  const start = { at: instance.started, kind: 'STARTED', stage: '', attempt: 0, tookMs: 0, who: '', text: '' };
+  const start = /** @type {Step} */ ({ at: instance.started, kind: 'STARTED' });
   const steps = [start, ...instance.timeline];
   const severalDays = new Set(steps.map(({ at }) => formatTime(at).split(' ')[0])).size > 1;
 
@@ -64,16 +82,17 @@ export function History({ instance }) {
       ${steps.map((step, index) => {
         const { tone, icon } = lookOf(step.kind);
         const dropped = droppedBefore(step, steps.slice(0, index));
+        const repeated = ENDS.includes(step.kind) && step.text === steps[index - 1].text;
         return html`
-          <li class=${classes(tone, ['RETRIED', 'RERUN'].includes(step.kind) && 'history-order')}>
+          <li class=${classes(tone, ORDERS.includes(step.kind) && 'history-order')}>
             <span class="mono muted"><${Time} millis date=${severalDays} value=${step.at} /></span>
             <${Icon} name=${icon} />
             <div>
               <div>
-                <b>${step.stage}</b> ${words(step, instance)}
+                <b>${step.stage}</b> ${step.index != null && `item ${step.index}: `}${words(step, instance)}
                 ${step.who && html`<span class="muted"> · <${Text} value=${step.who} /></span>`}
               </div>
-              ${step.text && step.kind !== 'DEAD_LETTERED' && html`
+              ${step.text && !repeated && !TEXT_IN_WORDS.includes(step.kind) && html`
                 <div><${Text} mono multiline value=${step.text} max=${4000} /></div>`}
               ${dropped > 0 && html`<div class="label">Not kept: ${plural(dropped, 'failure')} before this one</div>`}
               ${outputsOf(step, instance).map(outputLink)}

@@ -6,7 +6,7 @@ import { Notes } from '../../kit/notes.js';
 import { Card, Facts, Page } from '../../kit/page.js';
 import { usePoll } from '../../kit/poll.js';
 import { missingRight, need } from '../../kit/rights.js';
-import { objectHref } from '../../kit/router.js';
+import { href, objectHref } from '../../kit/router.js';
 import { Text } from '../../kit/text.js';
 import { Time } from '../../kit/time.js';
 import { ValueView } from '../../kit/value-view.js';
@@ -42,11 +42,11 @@ function EventCard({ instance, pipeline }) {
   const input = pipeline?.input;
   const message = input && objectHref('Stream', input, { message: id });
   const newest = pipeline?.revision ?? revision;
-  const sameKey = objectHref('Pipeline', instance.pipeline, { key });
+  const sameKey = href('/find', { key });
   return html`
     <${Card} title="Event">
       <${Facts} items=${[
-        key && ['Key', html`<a href=${sameKey} title="All instances of this key"><${Text} mono value=${key} /></a>`],
+        key && ['Key', html`<a href=${sameKey} title="Find this key everywhere"><${Text} mono value=${key} /></a>`],
         type && ['Type', html`<${Text} mono value=${type} />`],
         eventId && ['Id', html`<${Text} mono value=${eventId} />`],
         input && ['Message', html`<a class="mono" href=${message}>${input}/${id}</a>`],
@@ -74,7 +74,7 @@ export default function InstancePage({ namespace, name, partition, offset }) {
   return html`
     <${Page} title=${html`<${Text} value=${instance.key || instance.id} max=${80} />`} subtitle=${subtitle}
       state=${html`<${Badge} state=${stateOf(instance, pipeline)} />`}
-      actions=${html`<${instance.ended ? Rerun : Cancel} instance=${instance} />`}>
+      actions=${html`<${instance.ended ? Rerun : Cancel} instance=${instance} revision=${pipeline?.revision} />`}>
       <${Await} of=${loaded}>${() => html`<${Verdict} instance=${instance} pipeline=${pipeline} />`}<//>
       ${!instance.ended && html`<${Notes} notes=${pipeline?.problems.map(sentence)} />`}
       <${Card} flush title="Attempts"><${Timeline} instance=${instance} /><//>

@@ -36,7 +36,7 @@ const COLUMNS = [
     cell: (row) => html`<a href=${linkTo(row)}>${row.id}${row.run > 1 && `#${row.run}`}</a>`,
   },
   { title: 'Key', width: 170, mono: true, cell: (row) => html`<${Text} value=${row.key} />` },
-  { title: 'State', width: 140, cell: (row) => html`<${Badge} state=${row.state} />` },
+  { title: 'State', width: 148, cell: (row) => html`<${Badge} state=${row.state} />` },
   { title: 'At', width: 130, optional: true, cell: (row) => row.at.replaceAll(',', ', ') },
   {
     title: 'Last failure',

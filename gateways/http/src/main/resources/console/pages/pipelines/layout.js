@@ -4,13 +4,13 @@
 export const CARD = { width: 180, height: 72 };
 const COLUMN_GAP = { least: 48, most: 112 };
 const CARD_ROOM = 116;
-const LANE_ROOM = 20;
+const LANE_ROOM = 32;
 const MARGIN = 24;
 const SWEEPS = 8;
 
 /** @typedef {{name: string, after: string[]}} Vertex */
 /** @typedef {{column: number, room: number, y: number, left: Slot[], right: Slot[]}} Slot */
-/** @typedef {{from: string, to: string, path: string}} Edge */
+/** @typedef {{from: string, to: string, path: string, x: number, y: number}} Edge with the place of its sign */
 /** @typedef {{width: number, height: number, cards: {name: string, x: number, y: number}[], edges: Edge[]}} Layout */
 
 /** @param {number[]} values */
@@ -108,13 +108,21 @@ function cardsFirst(slots) {
 }
 
 /** @param {Slot[]} slots @param {number} gap */
-function pathThrough(slots, gap) {
+function lineThrough(slots, gap) {
   const curves = slots.slice(1).map(({ column, y }, index) => {
     const x = leftOf(column, gap);
     const middle = x - gap / 2;
     return `H${x - gap}C${middle} ${slots[index].y} ${middle} ${y} ${x} ${y}`;
   });
-  return `M${leftOf(slots[0].column, gap) + CARD.width} ${slots[0].y}${curves.join('')}`;
+  // Edges share their lanes, so only the last curve is an edge's own. Curves from neighbouring lanes
+  // soon run together, so their signs stand at a quarter of the curve.
+  const [before, last] = slots.slice(-2);
+  const [across, down] = slots.length > 2 ? [0.3, 0.16] : [0.5, 0.5];
+  return {
+    path: `M${leftOf(slots[0].column, gap) + CARD.width} ${slots[0].y}${curves.join('')}`,
+    x: leftOf(last.column, gap) - gap * (1 - across),
+    y: before.y + (last.y - before.y) * down,
+  };
 }
 
 /**
@@ -141,6 +149,6 @@ export function layOut(vertices, width) {
     cards: cards
       .map(({ name, slot }) => ({ name, x: leftOf(slot.column, gap), y: slot.y - CARD.height / 2 }))
       .sort((a, b) => a.x - b.x || a.y - b.y),
-    edges: routes.map(({ from, to, slots: route }) => ({ from, to, path: pathThrough(route, gap) })),
+    edges: routes.map(({ from, to, slots: route }) => ({ from, to, ...lineThrough(route, gap) })),
   };
 }

@@ -54,9 +54,10 @@ export default function PipelinesPage() {
     ? html`<${Empty} icon="workflow" text="No pipelines yet. Declare one, or watch the demo."
         action=${create} command="hadron demo pipeline --keep" />`
     : html`<${NoSuchName} />`;
+  const actions = html`<${Button} icon="search" href=${href('/find')}>Find a key<//>${create}`;
 
   return html`
-    <${Page} title="Pipelines" actions=${!none && create}>
+    <${Page} title="Pipelines" actions=${!none && actions}>
       ${!none && html`<${NameSearch} noun="pipeline" rows=${rows} />`}
       <${Table} label="Pipelines" columns=${COLUMNS} rows=${rows} error=${error} empty=${empty}
         rowKey=${fullName} href=${linkTo} />

@@ -4,27 +4,34 @@ import { count } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { href } from '../../kit/router.js';
 import { State } from '../../kit/state.js';
+import { visible } from '../../kit/text.js';
 
 /**
  * @typedef {{name: string, waiting: number, backingOff: number, inFlight: number, parked: number,
- *   done: number, failed: number, oldestMs: number, workers: string[]}} Stage
+ *   done: number, failed: number, oldestMs: number, workers: string[], wait: boolean, awaiting: number,
+ *   skipped: number}} Stage
  * @typedef {{namespace: string, name: string, input: string, revision: number, paused: boolean, lag: number,
  *   open: number, running: number, parked: number, started: number, done: number, cancelled: number,
  *   deadLettered: number, lost: number, unmatched: number, stages: Stage[], problems: string[],
+ *   waiting: number, compensated: number, duplicates: number, unclaimed: number,
  *   unanswered: {partition: number, reason: string}[]}} Pipeline
- * @typedef {{name: string, after?: string[], dependencies?: string[], timeout: string,
- *   outputs?: {name: string, namespace?: string, stream: string}[],
- *   retry: {maxAttempts: number, backoff: {from: string, to: string}}}} StageSpec
+ * @typedef {{name: string, namespace?: string, stream?: string, optional?: boolean, many?: boolean}} OutputSpec
+ * @typedef {{name: string, after?: string[], dependencies?: string[], timeout?: string, outputs?: OutputSpec[],
+ *   await?: {types?: string[], timeout?: string}, each?: string, onFailure?: string[],
+ *   retry?: {maxAttempts: number, backoff: {from: string, to: string}}}} StageSpec
  * @typedef {{triggers?: string[], ordering: string, deadLetter?: string, stages: StageSpec[]}} Spec
  *
  * @typedef {{pipeline: string, id: string, run: number, state: string, at: string, revision: number,
  *   key: string | null, type: string | null, eventId: string | null, started: string, ended: string | null,
- *   ageMs: number, reason: string, behind: string | null, delayedUntil: string | null}} InstanceRow
- * @typedef {{name: string, stream: string, partition: number, offset: number, placed: boolean}} Output
+ *   ageMs: number, reason: string, behind: string | null, delayedUntil: string | null,
+ *   cancelling: boolean}} InstanceRow
+ * @typedef {{name: string, stream: string, partition: number, offset: number, placed: boolean,
+ *   count: number | null}} Output
  * @typedef {{name: string, state: string, attempts: number, at: string | null, worker: string,
- *   waitsFor: string[], outputs: Output[]}} StageRun
+ *   waitsFor: string[], outputs: Output[], detail: string, awaits: string[], items: number | null,
+ *   itemsDone: number, itemsGivenUp: number}} StageRun
  * @typedef {{at: string, kind: string, stage: string, attempt: number, tookMs: number, who: string,
- *   text: string}} Step
+ *   text: string, index: number | null}} Step
  * @typedef {InstanceRow & {stages: StageRun[], timeline: Step[]}} Instance
  *
  * @typedef {{tone: string, icon: string, word: string}} Look
@@ -36,10 +43,13 @@ const LOOKS = {
   BEHIND_KEY: { tone: 'warning', icon: 'hourglass', word: 'Behind its key' },
   BLOCKED: { tone: 'bad', icon: 'triangle-alert', word: 'Blocked' },
   CANCELLED: { tone: 'neutral', icon: 'ban', word: 'Cancelled' },
+  COMPENSATED: { tone: 'warning', icon: 'undo-2', word: 'Compensated' },
+  COMPENSATING: { tone: 'warning', icon: 'undo-2', word: 'Cancelling' },
   DEAD_LETTERED: { tone: 'bad', icon: 'mail-x', word: 'Dead letter' },
   DELAYED: { tone: 'neutral', icon: 'clock', word: 'Delayed' },
   DONE: { tone: 'good', icon: 'circle-check', word: 'Done' },
   FAILED: { tone: 'bad', icon: 'circle-x', word: 'Failed' },
+  GIVEN_UP: { tone: 'bad', icon: 'undo-2', word: 'Given up' },
   IDLE: { tone: 'neutral', icon: 'circle-dashed', word: 'Idle' },
   INCOMPLETE: { tone: 'warning', icon: 'triangle-alert', word: 'Incomplete' },
   NO_WORKER: { tone: 'warning', icon: 'unplug', word: 'No worker' },
@@ -48,10 +58,15 @@ const LOOKS = {
   PAUSED: { tone: 'warning', icon: 'circle-pause', word: 'Paused' },
   PENDING: { tone: 'neutral', icon: 'circle-dashed', word: 'Pending' },
   QUEUED: { tone: 'neutral', icon: 'hourglass', word: 'Queued' },
-  READY: { tone: 'neutral', icon: 'hourglass', word: 'Waiting' },
+  READY: { tone: 'neutral', icon: 'hourglass', word: 'Ready' },
+  RECEIVED: { tone: 'accent', icon: 'inbox', word: 'Received' },
   RERUN: { tone: 'accent', icon: 'repeat', word: 'Rerun' },
   RETRIED: { tone: 'accent', icon: 'rotate-ccw', word: 'Retried' },
+  REVISED: { tone: 'accent', icon: 'pencil', word: 'Revised' },
   RUNNING: { tone: 'accent', icon: 'circle-play', word: 'Running' },
+  SKIPPED: { tone: 'neutral', icon: 'skip-forward', word: 'Skipped' },
+  STOPPED: { tone: 'neutral', icon: 'ban', word: 'Stopped' },
+  WAITING: { tone: 'neutral', icon: 'clock', word: 'Waiting' },
 };
 
 /**
@@ -67,7 +82,7 @@ export function Badge({ state, children }) {
 }
 
 /** @param {Stage} stage */
-export const lacksWorker = (stage) => stage.workers.length === 0 && stage.waiting > 0;
+export const lacksWorker = (stage) => !stage.wait && stage.workers.length === 0 && stage.waiting > 0;
 
 /**
  * @param {Stage} stage
@@ -79,6 +94,7 @@ export function stageState(stage, pipeline) {
   if (pipeline.unanswered.length > 0) return 'INCOMPLETE';
   if (pipeline.paused) return 'PAUSED';
   if (lacksWorker(stage)) return 'NO_WORKER';
+  if (stage.awaiting > 0) return 'WAITING';
   return stage.workers.length > 0 ? 'ACTIVE' : 'IDLE';
 }
 
@@ -88,7 +104,7 @@ export function pipelineState(pipeline) {
   if (pipeline.paused) return 'PAUSED';
   if (pipeline.problems.length > 0) return 'BLOCKED';
   const states = pipeline.stages.map((stage) => stageState(stage, pipeline));
-  return ['NO_WORKER', 'PARKED', 'ACTIVE'].find((state) => states.includes(state)) ?? 'IDLE';
+  return ['NO_WORKER', 'PARKED', 'ACTIVE', 'WAITING'].find((state) => states.includes(state)) ?? 'IDLE';
 }
 
 /** @param {{pipeline: Pipeline}} props */
@@ -119,6 +135,9 @@ export const answeredAt = (instance) => Date.parse(instance.started) + instance.
 export const canOnlyBeCancelled = (instance) =>
   instance.timeline.some((step) => step.kind === 'PARKED' && step.text.endsWith('can only be cancelled'));
 
+/** @param {StageRun} stage a waiting one */
+export const awaited = ({ awaits }) => (awaits.length > 0 ? `waits for ${visible(awaits.join(' or '))}` : 'sleeps');
+
 /** @param {InstanceRow} instance */
 export const openMs = ({ started, ended, ageMs }) => (ended ? Date.parse(ended) - Date.parse(started) : ageMs);
 
@@ -138,13 +157,13 @@ export function stateOf(instance, pipeline) {
 
 /**
  * A row does not tell running from waiting. It is only "open" unless the pipeline's figures decide that.
- * @param {{state: string, at: string}} row
+ * @param {{state: string, at: string, cancelling?: boolean}} row
  * @param {Pipeline} [pipeline]
  */
-export function rowState({ state, at }, pipeline) {
+export function rowState({ state, at, cancelling }, pipeline) {
   if (state !== 'RUNNING') return state;
   const stages = pipeline?.stages.filter(({ name }) => at.split(',').includes(name)) ?? [];
-  if (stages.length === 0 || stages.some(({ inFlight }) => inFlight > 0)) return 'OPEN';
+  if (stages.length === 0 || stages.some(({ inFlight }) => inFlight > 0)) return cancelling ? 'COMPENSATING' : 'OPEN';
   if (pipeline?.paused) return 'PAUSED';
   return stages.some(lacksWorker) ? 'NO_WORKER' : 'READY';
 }

@@ -1,13 +1,13 @@
 // The actions on a pipeline and its instances.
 import { useState } from 'preact/hooks';
 import { Action } from '../../kit/action.js';
-import { Field, Select } from '../../kit/controls.js';
+import { Check, Field, Select } from '../../kit/controls.js';
 import { count, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Facts } from '../../kit/page.js';
 import { either, need } from '../../kit/rights.js';
 import { Text, visible } from '../../kit/text.js';
-import { canOnlyBeCancelled } from './model.js';
+import { canOnlyBeCancelled, parkedStages } from './model.js';
 
 /**
  * @import { Instance } from './model.js'
@@ -27,17 +27,39 @@ const titleOf = ({ key, id }) => (key && key.length <= MAX_KEY_LENGTH ? visible(
  * Returns the rights, the request and the command of one order, so that the three cannot differ.
  * @param {string} verb
  * @param {string} name
- * @param {{instance?: string, parked?: boolean, stage?: string, reason?: string, from?: string}} [query]
+ * @param {{instance?: string, parked?: boolean, stage?: string, reason?: string, from?: string,
+ *   latest?: boolean, compensate?: boolean}} [query]
  */
 function order(verb, name, query = {}) {
-  const { instance, parked, ...options } = query;
-  const flags = Object.entries(options).map(([flag, value]) => value && `--${flag}=${value}`);
+  const { instance, ...options } = query;
+  const flags = Object.entries(options).map(([flag, value]) => value && `--${flag}${value === true ? '' : `=${value}`}`);
   const manage = need('manage', name);
   return {
     needs: [FOR_OPERATORS.includes(verb) ? either(manage, need('cluster: operate')) : manage],
     request: { method: 'POST', path: `/pipelines/${name}/${verb}`, query },
-    command: ['pipeline', verb, name, instance, parked && '--parked', ...flags, verb === 'cancel' && '--yes'],
+    command: ['pipeline', verb, name, instance, ...flags, verb === 'cancel' && '--yes'],
   };
+}
+
+/**
+ * @param {string} label
+ * @returns {[boolean, import('../../kit/html.js').Children]} the choice, and its check box
+ */
+function useCheck(label) {
+  const [checked, setChecked] = useState(false);
+  return [checked, html`<${Check} checked=${checked} onChange=${setChecked}>${label}<//>`];
+}
+
+const useCompensation = () => useCheck('Compensate: run the onFailure stages, if there are any');
+
+/**
+ * @param {Instance} instance
+ * @param {number} [revision] of the pipeline
+ * @returns {ReturnType<typeof useCheck>}
+ */
+function useLatest(instance, revision = instance.revision) {
+  const choice = useCheck(`Use the latest revision, ${revision}, in place of ${instance.revision}`);
+  return revision > instance.revision ? choice : [false, null];
 }
 
 /**
@@ -72,53 +94,67 @@ function matches({ name, stage, reason, amount }) {
 /** @param {Selection & {label: string, kind?: string}} props */
 export function RetryParked({ label, kind, ...selection }) {
   const { name, stage, reason, unavailable } = selection;
+  const [latest, choice] = useCheck('Use the latest revision; instances that it does not fit stay parked');
   return html`
     <${Action} small label=${label} kind=${kind} icon="rotate-ccw" title="Retry the parked instances?"
-      confirm="Retry" unavailable=${unavailable} ...${order('retry', name, { parked: true, stage, reason })}
+      confirm="Retry" unavailable=${unavailable} ...${order('retry', name, { parked: true, stage, reason, latest })}
       done=${(/** @type {{retried: number}} */ { retried }) => `Retried ${plural(retried, 'instance')}`}>
       <p>The parked stages get all their attempts again. Stages that are done do not run again.</p>
       ${matches(selection)}
+      ${choice}
     <//>`;
 }
 
 /** @param {Selection} selection */
 export function CancelParked(selection) {
   const { name, stage, reason, unavailable } = selection;
+  const [compensate, choice] = useCompensation();
   return html`
     <${Action} small label="Cancel all" icon="ban" title="Cancel the parked instances?" typeName=${name}
-      unavailable=${unavailable} ...${order('cancel', name, { parked: true, stage, reason })}
+      unavailable=${unavailable} ...${order('cancel', name, { parked: true, stage, reason, compensate })}
       done=${(/** @type {{cancelled: number}} */ { cancelled }) => `Cancelled ${plural(cancelled, 'instance')}`}>
       <p>Their remaining stages never run. Outputs of finished stages stay.</p>
       ${matches(selection)}
+      ${choice}
     <//>`;
 }
 
-/** @param {{instance: Instance}} props */
-export function Retry({ instance }) {
-  const { pipeline, id, at } = instance;
+/** @param {{instance: Instance, revision?: number}} props */
+export function Retry({ instance, revision }) {
+  const { pipeline, id } = instance;
+  const at = parkedStages(instance).map(({ name }) => name).join(', ');
+  const [latest, choice] = useLatest(instance, revision);
   return html`
     <${Action} label="Retry" icon="rotate-ccw" kind="primary" title="Retry ${titleOf(instance)}?"
       unavailable=${canOnlyBeCancelled(instance) ? 'Its event is too large, so it can only be cancelled.' : ''}
-      ...${order('retry', pipeline, { instance: id })} done=${() => `Retried ${titleOf(instance)}`}>
-      <p>It gets all its attempts at <b>${at}</b> again. Stages that are done do not run again.</p>
+      ...${order('retry', pipeline, { instance: id, latest })} done=${() => `Retried ${titleOf(instance)}`}>
+      <p>It begins again at <b>${at}</b>, with all attempts. Stages and items that are done do not run again.</p>
+      ${choice}
     <//>`;
 }
 
 /** @param {{instance: Instance}} props */
 export function Cancel({ instance }) {
-  const { pipeline, id } = instance;
+  const { pipeline, id, cancelling } = instance;
+  const [compensate, choice] = useCompensation();
+  // The key closes the dialog if someone else orders a compensation, which confirming would then stop.
   return html`
-    <${Action} label="Cancel instance" icon="ban" title="Cancel ${titleOf(instance)}?" typeName=${id}
-      ...${order('cancel', pipeline, { instance: id })} done=${() => `Cancelled ${titleOf(instance)}`}>
+    <${Action} key=${cancelling} label="Cancel instance" icon="ban" title="Cancel ${titleOf(instance)}?" typeName=${id}
+      ...${order('cancel', pipeline, { instance: id, compensate: compensate && !cancelling })}
+      done=${() => `Cancelled ${titleOf(instance)}`}>
       <p>Its remaining stages do not run. Outputs of finished stages stay.</p>
+      ${cancelling ? html`<p><b>Its compensation stops too.</b></p>` : choice}
     <//>`;
 }
 
-/** @param {{instance: Instance}} props */
-export function Rerun({ instance }) {
+/** @param {{instance: Instance, revision?: number}} props */
+export function Rerun({ instance, revision }) {
   const { pipeline, id, stages } = instance;
-  // By default, an instance that was given up repeats no finished work.
-  const [from, setFrom] = useState(stages.find((stage) => stage.state !== 'DONE')?.name ?? '');
+  const [latest, choice] = useLatest(instance, revision);
+  // By default no finished work is repeated, unless a compensation may have undone it.
+  const undone = instance.cancelling || stages.some(({ state }) => state === 'FAILED');
+  const unfinished = stages.find(({ state }) => state !== 'DONE' && state !== 'SKIPPED');
+  const [from, setFrom] = useState(unfinished && !undone ? unfinished.name : '');
   const options = [
     { value: '', label: 'All stages' },
     ...stages.map(({ name }) => ({ value: name, label: `From ${name} on` })),
@@ -126,10 +162,11 @@ export function Rerun({ instance }) {
   return html`
     <${Action} label="Rerun" icon="repeat" title="Run ${titleOf(instance)} again?"
       unavailable=${canOnlyBeCancelled(instance) ? 'Its event was too large to be kept.' : ''}
-      ...${order('rerun', pipeline, { instance: id, from })} done=${() => `Started ${titleOf(instance)} again`}>
+      ...${order('rerun', pipeline, { instance: id, from, latest })} done=${() => `Started ${titleOf(instance)} again`}>
       <p>The stages write their outputs again. The idempotency key is new, so other systems repeat their work.</p>
       <${Field} label="Stages" hint="Stages that were never done run in any case.">
         <${Select} label="Stages" value=${from} options=${options} onChange=${setFrom} />
       <//>
+      ${choice}
     <//>`;
 }

@@ -44,15 +44,21 @@ function warnings({ problems, unanswered, lost }) {
 
 /** @param {{pipeline: Pipeline, spec: Spec, rate?: number}} props */
 function KeyFigures({ pipeline, spec, rate }) {
-  const { open, parked, done, cancelled, deadLettered } = pipeline;
+  const { open, parked, done, cancelled, deadLettered, waiting, unclaimed, compensated, duplicates } = pipeline;
   /** @param {string} state */
   const only = (state) => hrefWith({ state, stage: null, reason: null, key: null, tab: null });
   return html`
     <${Figures}>
       <${Figure} label="Throughput" value=${formatRate(rate)} unit="/s" />
-      <${Figure} label="Open" value=${count(open)} href=${only('open')} />
+      <${Figure} label="Open" value=${count(open)} href=${only('open')}
+        hint=${duplicates > 0 && `${plural(duplicates, 'duplicate')} ignored`} />
+      ${pipeline.stages.some((stage) => stage.wait) && html`
+        <${Figure} label="Waiting" value=${count(waiting)}
+          hint=${unclaimed > 0 && `${plural(unclaimed, 'event')} unclaimed`} />`}
       <${Figure} label="Parked" value=${count(parked)} tone=${parked > 0 && 'bad'} href=${only('parked')} />
       <${Figure} label="Done" value=${count(done)} />
+      ${(compensated > 0 || spec.stages.some((stage) => stage.onFailure?.length)) && html`
+        <${Figure} label="Compensated" value=${count(compensated)} />`}
       <${Figure} label="Cancelled" value=${count(cancelled)} />
       ${spec.deadLetter && html`
         <${Figure} label="Dead letters" value=${count(deadLettered)}

@@ -5,9 +5,10 @@ import { objectHref, setParams } from '../../kit/router.js';
 import { commandLine, operand } from '../../kit/shell.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
+import { conditionOf, stageIn, waitText } from './flow.js';
 import { Badge, nameOf, stageState } from './model.js';
 
-/** @import { Pipeline, Spec, Stage } from './model.js' */
+/** @import { OutputSpec, Pipeline, Spec, Stage } from './model.js' */
 
 /** @param {Stage} stage */
 const workers = (stage) => html`
@@ -19,6 +20,13 @@ export function WorkCommand({ pipeline, stage }) {
   return html`<${Command} text=${commandLine(words)} />`;
 }
 
+/** @param {OutputSpec} output @param {Pipeline} pipeline */
+function outputLine({ name, namespace, stream, optional, many }, pipeline) {
+  const traits = [optional && 'optional', many && 'a list', !stream && 'no stream'].filter(Boolean).join(', ');
+  const link = objectHref('Stream', `${namespace ?? pipeline.namespace}/${stream}`);
+  return html`<div>${name}${stream && html` to <a href=${link}>${stream}</a>`}${traits && ` (${traits})`}</div>`;
+}
+
 /**
  * The settings and workers of the selected stage.
  * @param {{pipeline: Pipeline, spec: Spec, name: string}} props
@@ -26,21 +34,29 @@ export function WorkCommand({ pipeline, stage }) {
 export function StageDetails({ pipeline, spec, name }) {
   const stage = pipeline.stages.find((each) => each.name === name);
   if (!stage) return null;
-  const { timeout, retry, outputs } = spec.stages.find((each) => each.name === name) ?? {};
-  const streams = outputs?.map(({ namespace = pipeline.namespace, stream }) => html`
-    <a href=${objectHref('Stream', `${namespace}/${stream}`)}>${stream}</a>`);
-  const facts = [
-    ['Stage', html`<b>${name}</b>`],
-    ['Done', count(stage.done)],
+  const declared = stageIn(spec, name);
+  const { timeout, retry, outputs } = declared ?? {};
+  const ofWait = [
+    ['Wait', declared?.await && waitText(declared.await)],
+    ['Given up', count(stage.failed)],
+  ];
+  const ofWork = [
     ['Failed attempts', count(stage.failed)],
     ['In back-off', count(stage.backingOff)],
     ['Timeout', timeout],
     ['Attempts', retry && `up to ${count(retry.maxAttempts)}`],
     ['Back-off', retry && `${retry.backoff.from} to ${retry.backoff.to}`],
-    ['Writes to', streams && html`<span class="pipeline-list">${streams}</span>`],
+    ['Outputs', outputs?.map((output) => outputLine(output, pipeline))],
     stage.workers.length > 0
       ? ['Workers', workers(stage)]
       : ['Start a worker', html`<${WorkCommand} pipeline=${nameOf(pipeline)} stage=${name} />`],
+  ];
+  const facts = [
+    ['Stage', html`<b>${name}</b>`],
+    ['Runs', declared && conditionOf(spec, declared)],
+    ['Done', count(stage.done)],
+    ['Skipped', stage.skipped > 0 && count(stage.skipped)],
+    ...stage.wait ? ofWait : ofWork,
   ];
   return html`
     <dl class="stage-details live">
@@ -61,11 +77,12 @@ export function StageTable({ pipeline }) {
   const columns = [
     { title: 'Stage', cell: (row) => row.name, sort: (row) => row.name },
     { title: 'State', width: 130, cell: (row) => html`<${Badge} state=${stageState(row, pipeline)} />` },
-    { title: 'Workers', optional: true, cell: workers },
-    figure('Waiting', (row) => row.waiting),
+    { title: 'Workers', optional: true, cell: (row) => (row.wait ? 'needs none' : workers(row)) },
+    figure('Waiting', (row) => row.waiting + row.awaiting),
     figure('Running', (row) => row.inFlight),
     figure('Parked', (row) => row.parked),
     figure('Done', (row) => row.done),
+    { ...figure('Skipped', (row) => row.skipped), optional: true },
     { ...figure('Failures', (row) => row.failed), optional: true },
     { ...figure('Oldest', (row) => row.oldestMs), cell: (row) => duration(row.oldestMs || null) },
   ];

@@ -5,15 +5,42 @@ import { html } from '../../kit/html.js';
 import { visible } from '../../kit/text.js';
 import { formatTime, useZone } from '../../kit/time.js';
 import { timeAxis } from './axis.js';
-import { answeredAt, Badge, lookOf } from './model.js';
+import { answeredAt, awaited, Badge, lookOf } from './model.js';
 
 /**
  * @import { Span } from './axis.js'
- * @import { Instance, StageRun } from './model.js'
- * @typedef {Span & {state: string, attempt: number, text: string}} Bar
+ * @import { Instance, StageRun, Step } from './model.js'
+ * @typedef {Span & {state: string, label: string, text: string, foldable?: boolean}} Bar
  */
 
 const PENDING_LANES = 4;
+const ENDED = ['DONE', 'SKIPPED', 'FAILED', 'STOPPED'];
+
+/**
+ * @param {StageRun} stage
+ * @param {number} attempt
+ * @param {number | null} [index] of the item
+ * @returns {string[]} the short name of a bar, and the long one
+ */
+function namesOf(stage, attempt, index = null) {
+  if (index !== null) return [`[${index}]`, `Attempt ${attempt} of item ${index}`];
+  if (attempt === 0) return stage.awaits.length > 0 ? ['wait', 'Wait'] : ['all', 'The stage'];
+  return stage.items === null ? [`#${attempt}`, `Attempt ${attempt}`] : ['item', 'An item'];
+}
+
+/** @param {Step} step @param {StageRun} stage @returns {Bar} */
+function endedBar(step, stage) {
+  const { at, kind, attempt, index, tookMs, who, text } = step;
+  const [label, name] = namesOf(stage, attempt, index);
+  return {
+    from: Date.parse(at) - tookMs,
+    to: Date.parse(at),
+    state: kind,
+    label,
+    text: `${name} ${kind.toLowerCase()} after ${duration(tookMs)}${who && ` at ${who}`}${text && `: ${text}`}`,
+    foldable: !who,
+  };
+}
 
 /**
  * Returns a bar for each attempt that has ended, runs, or is due later.
@@ -24,22 +51,19 @@ const PENDING_LANES = 4;
 function attemptsOf(instance, stage) {
   const bars = instance.timeline
     .filter((step) => step.stage === stage.name && ['DONE', 'FAILED'].includes(step.kind))
-    .map(({ at, kind, attempt, tookMs, who, text }) => ({
-      from: Date.parse(at) - tookMs,
-      to: Date.parse(at),
-      state: kind,
-      attempt,
-      text: `${kind.toLowerCase()} after ${duration(tookMs)} at ${who}${text && `: ${text}`}`,
-    }));
+    .map((step) => endedBar(step, stage));
   const now = answeredAt(instance);
   const at = Date.parse(stage.at ?? '');
   const { state, attempts, worker } = stage;
   if (state === 'RUNNING') {
-    bars.push({ from: at, to: Math.max(at, now), state, attempt: attempts, text: `is running at ${worker}` });
+    const [label, name] = namesOf(stage, attempts);
+    bars.push({ from: at, to: Math.max(at, now), state, label, text: `${name} is running at ${worker}` });
   } else if (state === 'READY' && at > now) {
-    bars.push({ from: at, to: at, state, attempt: attempts + 1, text: `is due at ${formatTime(at)}` });
+    const [label, name] = namesOf(stage, attempts + 1);
+    bars.push({ from: at, to: at, state, label, text: `${name} is due at ${formatTime(at)}` });
   }
-  return bars;
+  // The bar of a whole list must not cover the failures of its items.
+  return bars.sort((a, b) => a.from - b.from || b.to - a.to);
 }
 
 /**
@@ -49,16 +73,27 @@ function attemptsOf(instance, stage) {
  * @returns {Span[]}
  */
 function parkedSpans({ timeline }, stage, end) {
-  const steps = timeline.filter((step) => step.stage === stage.name || !step.stage);
-  const times = steps.map((step) => Date.parse(step.at));
-  return steps.flatMap(({ kind }, index) =>
-    kind === 'PARKED' ? { from: times[index], to: times[index + 1] ?? end } : []);
+  const steps = timeline.filter((step) => (step.stage === stage.name || !step.stage) && step.kind !== 'RECEIVED');
+  return steps.flatMap(({ kind, at }, position) => {
+    if (kind !== 'PARKED') return [];
+    // The other items of a list go on beside a parked one.
+    const next = steps.slice(position + 1).find((step) => step.index === null || step.kind === 'RETRIED');
+    return { from: Date.parse(at), to: next ? Date.parse(next.at) : end };
+  });
+}
+
+/** @param {Instance} instance @param {StageRun} stage one without bars */
+function noteOf({ ended }, stage) {
+  const { state, at, detail, waitsFor } = stage;
+  if (detail || ended) return detail;
+  if (state === 'WAITING') return `${awaited(stage)}${at ? ` until ${formatTime(at)}` : ''}`;
+  return waitsFor.length > 0 && `waits for ${waitsFor.join(', ')}`;
 }
 
 /** @param {{instance: Instance, stage: StageRun}} props */
 function StageBadge({ instance: { state, ended, timeline }, stage }) {
   if (state === 'DEAD_LETTERED' && timeline.at(-1)?.stage === stage.name) return html`<${Badge} state="FAILED" />`;
-  return html`<${Badge} state=${stage.state}>${ended && stage.state !== 'DONE' && 'Not done'}<//>`;
+  return html`<${Badge} state=${stage.state}>${ended && !ENDED.includes(stage.state) && 'Not done'}<//>`;
 }
 
 /** @param {{instance: Instance}} props */
@@ -70,7 +105,9 @@ export function Timeline({ instance }) {
   const pending = lanes.filter(({ stage, bars }) => stage.state === 'PENDING' && bars.length === 0);
   const hidden = expanded ? [] : pending.slice(PENDING_LANES);
   const moments = [Date.parse(instance.started), end, ...instance.timeline.map((step) => Date.parse(step.at))];
-  const axis = timeAxis([...moments.map((at) => ({ from: at, to: at })), ...lanes.flatMap(({ bars }) => bars)]);
+  // Only the start of a wait or a list is kept in view, so that the axis can fold their days.
+  const spans = lanes.flatMap(({ bars }) => bars).map(({ from, to, foldable }) => ({ from, to: foldable ? from : to }));
+  const axis = timeAxis([...moments.map((at) => ({ from: at, to: at })), ...spans]);
 
   /** @param {{from: number, to?: number}} span */
   const place = ({ from, to }) => ({
@@ -81,8 +118,11 @@ export function Timeline({ instance }) {
   /** @param {{stage: StageRun, bars: Bar[]}} lane */
   const drawLane = ({ stage, bars }) => html`
     <div key=${stage.name} class="timeline-lane" role="group" aria-label=${stage.name}>
-      <span class="truncate" title=${stage.name}>${stage.name}</span>
-      <span><${StageBadge} instance=${instance} stage=${stage} /></span>
+      <span class="row">
+        <span class="truncate" title=${stage.name}>${stage.name}</span>
+        ${stage.items !== null && html`<span class="label" title="Items done">${stage.itemsDone}/${stage.items}</span>`}
+      </span>
+      <span title=${stage.detail}><${StageBadge} instance=${instance} stage=${stage} /></span>
       <div class="timeline-track">
         ${bars.length > 1 && html`
           <span class="timeline-wait" style=${place({ from: bars[0].to, to: bars[bars.length - 1].from })} />`}
@@ -91,11 +131,10 @@ export function Timeline({ instance }) {
             title="Parked for ${duration(span.to - span.from)}">parked</span>`)}
         ${bars.map((bar) => html`
           <span class="timeline-bar ${lookOf(bar.state).tone}" role="img" style=${place(bar)}
-            title=${visible(`Attempt ${bar.attempt} ${bar.text}`)}>
-            <span>#${bar.attempt}</span><span>${lookOf(bar.state).word.toLowerCase()}</span>
+            title=${visible(bar.text)}>
+            <span>${bar.label}</span><span>${lookOf(bar.state).word.toLowerCase()}</span>
           </span>`)}
-        ${bars.length === 0 && !instance.ended && stage.waitsFor.length > 0 && html`
-          <span class="timeline-note label truncate">waits for ${stage.waitsFor.join(', ')}</span>`}
+        ${bars.length === 0 && html`<span class="timeline-note label truncate">${noteOf(instance, stage)}</span>`}
       </div>
     </div>`;
 

@@ -1,0 +1,67 @@
+// Reads from a pipeline's document how its stages follow each other.
+
+import { visible } from '../../kit/text.js';
+
+/** @import { Spec, StageSpec } from './model.js' */
+
+/** The kinds of edges other than the plain one. Each has its own sign, so that none depends on colour. */
+export const EDGE_KINDS = [
+  { name: 'optional', sign: '?', meaning: 'only if the output is there' },
+  { name: 'each', sign: 'n', meaning: 'a task for each item' },
+  { name: 'join', sign: '1', meaning: 'once, after all items' },
+  { name: 'rescue', sign: '!', meaning: 'on failure' },
+];
+const [OPTIONAL, EACH, JOIN, RESCUE] = EDGE_KINDS;
+
+/** @param {string} output `STAGE.OUTPUT` */
+const ownerOf = (output) => output.split('.')[0];
+
+/** @param {StageSpec} stage */
+const needsOf = ({ dependencies = [], each }) => dependencies.concat(each ?? []);
+
+/** @param {Spec} spec @param {string} name */
+export const stageIn = (spec, name) => spec.stages.find((stage) => stage.name === name);
+
+/** @param {StageSpec} stage */
+export const sourcesOf = (stage) => needsOf(stage).map(ownerOf).concat(stage.after ?? [], stage.onFailure ?? []);
+
+/**
+ * Returns the needed outputs that a handler may leave out. An `each` stage always gives a list.
+ * @param {Spec} spec
+ * @param {StageSpec} stage
+ */
+function optionalNeeds(spec, stage) {
+  return needsOf(stage).filter((need) => {
+    const owner = stageIn(spec, ownerOf(need));
+    return !owner?.each && owner?.outputs?.some(({ name, optional }) => optional && need === `${owner.name}.${name}`);
+  });
+}
+
+/** @param {Spec} spec @param {{from: string, to: string}} edge */
+export function kindOf(spec, { from, to }) {
+  const stage = stageIn(spec, to);
+  if (stage?.onFailure?.includes(from)) return RESCUE;
+  if (stage?.each && ownerOf(stage.each) === from) return EACH;
+  if (stage && optionalNeeds(spec, stage).map(ownerOf).includes(from)) return OPTIONAL;
+  return stageIn(spec, from)?.each ? JOIN : undefined;
+}
+
+/**
+ * Says when and how often a stage runs; '' = always, and once.
+ * @param {Spec} spec
+ * @param {StageSpec} stage
+ */
+export function conditionOf(spec, stage) {
+  return [
+    stage.onFailure?.length && `if ${stage.onFailure.join(' or ')} fails`,
+    stage.each && `for each of ${stage.each}`,
+    ...optionalNeeds(spec, stage).map((need) => `if ${need}`),
+  ].filter(Boolean).join(', ');
+}
+
+/** @param {NonNullable<StageSpec['await']>} wait */
+export function waitText({ types = [], timeout }) {
+  const events = visible(types.join(' or '));
+  if (!events) return `sleeps ${timeout}`;
+  return timeout ? `up to ${timeout} for ${events}` : `for ${events}, no limit`;
+}
