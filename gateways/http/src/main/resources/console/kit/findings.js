@@ -21,6 +21,8 @@ const LISTS = new Map([
   ['dead-letters', '/dlq'],
   ['parked-stage', '/pipelines'],
   ['no-worker', '/pipelines'],
+  ['stuck-schedule', '/schedules'],
+  ['skipped-times', '/schedules'],
   ['worker-down', '/workers'],
   ['low-memory', '/workers'],
   ['halted-job', '/jobs'],

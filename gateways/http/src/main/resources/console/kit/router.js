@@ -4,7 +4,7 @@ import { Store, useStore } from './store.js';
 
 /** @import { Query } from './query.js' */
 
-const LISTS = new Map(['Stream', 'Group', 'Pipeline', 'Connector', 'Job'].map((kind) => [kind, `${kind.toLowerCase()}s`]));
+const LISTED = ['Stream', 'Group', 'Pipeline', 'Schedule', 'Connector', 'Job'];
 
 export const address = new Store(readAddress());
 addEventListener('hashchange', () => address.set(readAddress()));
@@ -63,15 +63,14 @@ export function useNamespace() {
  * @param {Query} [query]
  */
 export function objectHref(kind, name, query) {
-  const list = LISTS.get(kind);
-  if (list) {
+  if (LISTED.includes(kind)) {
     const parts = name.split('/');
     // A link into another namespace takes the sidebar's switch along.
     const ns = address.value.params.get('ns') && parts[0];
     if (parts[1]?.startsWith('kafka:')) {
       return href(`/groups/${parts[0]}`, { ns, id: name.slice(name.indexOf(':') + 1), ...query });
     }
-    return href(`/${list}/${parts.map(encodeURIComponent).join('/')}`, { ns, ...query });
+    return href(`/${kind.toLowerCase()}s/${parts.map(encodeURIComponent).join('/')}`, { ns, ...query });
   }
   switch (kind) {
     case 'Cluster': return href('/nodes', query);

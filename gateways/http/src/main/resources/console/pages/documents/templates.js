@@ -24,6 +24,15 @@ spec:
     - {name: charge, timeout: 30s}
     - {name: ship, after: [reserve, charge]}
 `,
+  Schedule: (namespace) => `${TEMPLATES.Stream(namespace)}---
+kind: Schedule
+metadata: {namespace: ${namespace}, name: example-nightly}
+spec:
+  cron: "0 2 * * *"
+  zone: Europe/Berlin
+  stream: example
+  type: report.due
+`,
   Connector: (namespace) => `${TEMPLATES.Stream(namespace)}---
 kind: Connector
 metadata: {namespace: ${namespace}, name: example-inbox}

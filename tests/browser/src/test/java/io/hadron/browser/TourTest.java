@@ -32,6 +32,8 @@ class TourTest extends BrowserTest {
                     "/pipelines?ns=tour",
                     "/pipelines/tour/fulfil",
                     "/pipelines/tour/fulfil/0/6",
+                    "/schedules?ns=tour-idle",
+                    "/schedules/tour-idle/nightly",
                     "/connectors?ns=tour",
                     "/connectors/tour-idle/inbox",
                     "/jobs?ns=tour",
@@ -53,6 +55,8 @@ class TourTest extends BrowserTest {
 {kind: Namespace, metadata: {name: tour-idle}}
 ---
 {kind: Stream, metadata: {namespace: tour-idle, name: lines}}
+---
+{kind: Schedule, metadata: {namespace: tour-idle, name: nightly}, spec: {cron: "0 2 * * *", zone: Asia/Kolkata, stream: lines, type: report.due}}
 ---
 {kind: Connector, metadata: {namespace: tour-idle, name: inbox}, spec: {source: directory, config: {path: in}, output: lines}}
 ---
@@ -117,6 +121,15 @@ class TourTest extends BrowserTest {
         page.keyboard().press("j");
         page.keyboard().press("Enter");
         assertThat(page).hasURL(Pattern.compile("#/pipelines/tour/fulfil/\\d+/\\d+"));
+    }
+
+    @Test
+    void aScheduleShowsItsNextFiveTimesInItsZoneAndInTheBrowsers() {
+        open("/schedules?ns=tour-idle");
+        byRole(LINK, "tour-idle/nightly").click();
+        var times = byRole(TABLE, "Next times").locator("tbody tr");
+        assertThat(times).hasCount(5);
+        assertThat(times.last()).containsText(Pattern.compile(" 02:00.* 05:30:00"));
     }
 
     private void jumpTo(String text) {
