@@ -6,9 +6,11 @@ import io.hadron.operations.Json;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** A made-up order. All its fields follow from its key, so the stages need no storage. */
 record ShopOrder(String key, int customer, String country, Article article, int quantity) {
+    private static final long LARGE_CENTS = 15_000;
     private static final List<String> COUNTRIES = List.of("DE", "FR", "NL", "SE", "ES", "US", "JP");
     private static final List<Article> ARTICLES =
             List.of(
@@ -41,8 +43,27 @@ record ShopOrder(String key, int customer, String country, Article article, int 
         return event("order.created", order).source("/shop/checkout");
     }
 
+    /** Tells whether the order needs an approval. */
+    boolean isLarge() {
+        return article.cents() * quantity >= LARGE_CENTS;
+    }
+
+    Event held() {
+        return event("order.held", about().put("total", total()));
+    }
+
+    Event approved() {
+        return event("order.approved", about());
+    }
+
+    List<Event> items() {
+        return Stream.generate(() -> event("order.item", about().put("sku", article.sku())))
+                .limit(quantity)
+                .toList();
+    }
+
     Event reserved() {
-        return event("stock.reserved", about().put("sku", article.sku()).put("quantity", quantity));
+        return event("stock.reserved", about().put("sku", article.sku()));
     }
 
     Event paid() {

@@ -15,9 +15,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
- * A shop to look at: the pipeline {@code fulfil} with parked orders, and groups, of which {@code
+ * A shop to look at: the workflow {@code fulfil} with parked orders, and groups, of which {@code
  * invoicing} has dead letters. Retention and a short history bound its data. One thread.
  */
 public final class ShopScene implements AutoCloseable {
@@ -31,6 +32,11 @@ public final class ShopScene implements AutoCloseable {
     private static final int FIRST_ORDERS = 30;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int ORDERS_BETWEEN_MISHAPS = 500;
+    private static final int ORDERS_UNTIL_APPROVAL = 20;
+
+    /** These orders reach the time limit of their approval, and are refunded. */
+    private static final int UNAPPROVED_ONE_IN = 4;
+
     private static final Map<Integer, Mishap> FIRST_MISHAPS =
             Map.of(
                     1_023,
@@ -95,10 +101,12 @@ public final class ShopScene implements AutoCloseable {
 
     private void open() throws InterruptedException {
         FIRST_MISHAPS.forEach((order, mishap) -> services.plan(key(order), mishap));
-        services.start();
         for (int i = 0; i < FIRST_ORDERS; i++) {
             order();
         }
+        // The approvals come before the waits begin, so that none expires on a slow machine.
+        LongStream.range(FIRST_ORDER, next).forEach(this::approve);
+        services.start();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!isSet()) {
             if (System.nanoTime() - deadline > 0) {
@@ -127,6 +135,10 @@ public final class ShopScene implements AutoCloseable {
     public void step() throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(Math.round(330 + 130 * Math.sin(next / 60.0)));
         order();
+        long earlier = next - ORDERS_UNTIL_APPROVAL;
+        if (earlier >= FIRST_ORDER + FIRST_ORDERS && earlier % UNAPPROVED_ONE_IN != 0) {
+            approve(earlier);
+        }
         if (next % ORDERS_BETWEEN_MISHAPS == 0) {
             planMishaps();
         }
@@ -147,6 +159,13 @@ public final class ShopScene implements AutoCloseable {
 
     private void order() {
         var _ = orders.publish(ShopOrder.of(key(next++)).created());
+    }
+
+    private void approve(long number) {
+        ShopOrder order = ShopOrder.of(key(number));
+        if (order.isLarge()) {
+            var _ = orders.publish(order.approved());
+        }
     }
 
     private PipelineInfo.Instances instances() {

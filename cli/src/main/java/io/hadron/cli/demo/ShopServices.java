@@ -47,10 +47,11 @@ final class ShopServices {
 
     /** Starts the services. They end with the client. */
     void start() {
-        work("validate", 40, (_, _) -> StageOutcome.done());
+        work("validate", 40, (order, _) -> validate(order));
         work("reserve", 150, (order, _) -> reserve(order));
         work("charge", 200, this::charge);
         work("ship", 250, (order, _) -> StageOutcome.done().output("label", order.shipped()));
+        work("refund", 200, (_, _) -> StageOutcome.done());
         consume("orders", "analytics", 300, _ -> Outcome.ack());
         consume("payments", "invoicing", 80, this::invoice);
         consume("shipments", "tracking", 120, _ -> Outcome.ack());
@@ -88,6 +89,11 @@ final class ShopServices {
                             spend(usualMs);
                             return handler.handle(delivery);
                         });
+    }
+
+    private static StageOutcome validate(ShopOrder order) {
+        StageOutcome.Done valid = StageOutcome.done().outputs("items", order.items());
+        return order.isLarge() ? valid.output("large", order.held()) : valid;
     }
 
     private StageOutcome reserve(ShopOrder order) {

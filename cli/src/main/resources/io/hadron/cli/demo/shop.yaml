@@ -41,8 +41,12 @@ spec:
   history: 1000
   stages:
     - name: validate
+      outputs: [{name: large, optional: true}, {name: items, many: true}]
+    - name: approval
+      dependencies: [validate.large]
+      await: {types: [order.approved], timeout: 20s}
     - name: reserve
-      after: [validate]
+      each: validate.items
       outputs: [{name: reserved, stream: stock}]
     - name: charge
       after: [validate]
@@ -50,5 +54,9 @@ spec:
       retry: {maxAttempts: 3, backoff: {from: 200ms, to: 2s}}
       outputs: [{name: paid, stream: payments}]
     - name: ship
+      after: [approval]
       dependencies: [reserve.reserved, charge.paid]
       outputs: [{name: label, stream: shipments}]
+    - name: refund
+      onFailure: [approval, ship]
+      dependencies: [charge.paid]

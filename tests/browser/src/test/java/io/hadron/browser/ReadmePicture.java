@@ -23,7 +23,7 @@ class ReadmePicture extends BrowserTest {
         node().http("GET", "/series", "");
         try (ShopScene shop = ShopScene.start(node().builder(), "shop")) {
             sell(shop, TRAFFIC);
-            page.setViewportSize(1440, 960);
+            page.setViewportSize(1440, 1080);
             open("/pipelines/shop/fulfil?state=open");
             assertThat(page.locator("h1")).isVisible();
             sell(shop, Duration.ofSeconds(12));
