@@ -21,7 +21,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Provides a {@link HadronClient} with all {@link Interceptor} beans, and runs {@link
- * HadronListener} methods.
+ * HadronListener} and {@link HadronStage} methods.
  */
 @AutoConfiguration
 @EnableConfigurationProperties({HadronProperties.class, SecurityFiles.class})

@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Checks that a node answers, and that no listener has failed. Thread-safe. */
+/** Checks that a node answers, and that no listener or stage has failed. Thread-safe. */
 final class HealthCheck {
     private static final long PATIENCE_MS = 2_000;
 

@@ -43,7 +43,9 @@ final class HiddenListeners {
 
         @Override
         protected boolean matchSelf(MetadataReader file) {
-            return file.getAnnotationMetadata().hasAnnotatedMethods(HadronListener.class.getName());
+            return ListenerBeans.ANNOTATIONS.stream()
+                    .map(Class::getName)
+                    .anyMatch(file.getAnnotationMetadata()::hasAnnotatedMethods);
         }
 
         @Override
@@ -153,7 +155,9 @@ final class HiddenListeners {
                 addIfListener(resource, found);
             }
         } catch (IOException e) {
-            LOG.warn("Cannot search " + packageName + " for the @HadronListener of lazy beans", e);
+            LOG.warn(
+                    "Cannot search " + packageName + " for the listeners and stages of lazy beans",
+                    e);
         }
         return found;
     }
@@ -181,7 +185,7 @@ final class HiddenListeners {
                             + name
                             + " cannot be created. If it is a "
                             + suspect.getName()
-                            + ", its @HadronListener does not run. Declare the bean with its own class.",
+                            + ", its listeners and stages do not run. Declare the bean with its own class.",
                     e);
         }
     }

@@ -1,7 +1,9 @@
 package io.hadron.spring;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,10 +22,14 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the beans that have listeners. It sees each bean as it is created, since a declared type, a
- * factory or a proxy can hide its class. Thread-safe; it holds no lock, as Spring holds its own.
+ * Finds the beans that have listeners, which here include the methods of stages. It sees each bean
+ * as it is created, since a declared type, a factory or a proxy can hide its class. Thread-safe; it
+ * holds no lock, as Spring holds its own.
  */
 final class ListenerBeans implements BeanPostProcessor {
+    static final List<Class<? extends Annotation>> ANNOTATIONS =
+            List.of(HadronListener.class, HadronStage.class);
+
     /** Receives a bean as the application sees it, and the class that has its listeners. */
     interface Receiver {
         void accept(Object bean, Class<?> type);
@@ -37,7 +43,7 @@ final class ListenerBeans implements BeanPostProcessor {
 
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory factory;
-    private final Map<Class<?>, Map<Method, HadronListener>> methods = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Map<Method, List<Annotation>>> methods = new ConcurrentHashMap<>();
 
     /** The classes with listeners, by the names of their beans. */
     private final Map<String, Class<?>> types = new ConcurrentHashMap<>();
@@ -138,7 +144,7 @@ final class ListenerBeans implements BeanPostProcessor {
     }
 
     private void checkScope(String name) {
-        String problem = "the bean " + name + " has a @HadronListener but ";
+        String problem = "the bean " + name + " has a @HadronListener or @HadronStage but ";
         String advice = ". Remove its scope, or move the method to a singleton.";
         if (!factory.isSingleton(name)) {
             throw new IllegalStateException(problem + "is not a singleton" + advice);
@@ -152,18 +158,16 @@ final class ListenerBeans implements BeanPostProcessor {
         }
     }
 
-    Map<Method, HadronListener> listenersOf(Class<?> type) {
+    Map<Method, List<Annotation>> listenersOf(Class<?> type) {
         return methods.computeIfAbsent(type, ListenerBeans::inspect);
     }
 
-    private static Map<Method, HadronListener> inspect(Class<?> type) {
+    private static Map<Method, List<Annotation>> inspect(Class<?> type) {
         try {
             return MethodIntrospector.selectMethods(
                     type,
-                    (MethodIntrospector.MetadataLookup<HadronListener>)
-                            method ->
-                                    AnnotatedElementUtils.findMergedAnnotation(
-                                            method, HadronListener.class));
+                    (MethodIntrospector.MetadataLookup<List<Annotation>>)
+                            ListenerBeans::annotationsOf);
         } catch (IllegalStateException | LinkageError e) {
             // The beans of libraries may refer to optional classes that are missing.
             if (HiddenListeners.isInClassFile(type)) {
@@ -171,5 +175,16 @@ final class ListenerBeans implements BeanPostProcessor {
             }
             return Map.of();
         }
+    }
+
+    private static @Nullable List<Annotation> annotationsOf(Method method) {
+        List<Annotation> found = new ArrayList<>();
+        for (Class<? extends Annotation> type : ANNOTATIONS) {
+            Annotation annotation = AnnotatedElementUtils.findMergedAnnotation(method, type);
+            if (annotation != null) {
+                found.add(annotation);
+            }
+        }
+        return found.isEmpty() ? null : found;
     }
 }

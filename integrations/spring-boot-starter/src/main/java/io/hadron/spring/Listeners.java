@@ -4,8 +4,11 @@ import io.hadron.client.GroupOptions;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Handler;
+import io.hadron.client.StageBuilder;
+import io.hadron.client.StageHandler;
 import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +23,15 @@ import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
-/** Subscribes the listener methods of all singleton beans while the application runs. */
+/** Runs the listener and stage methods of all singleton beans while the application runs. */
 final class Listeners implements SmartLifecycle {
     private static final Log LOG = LogFactory.getLog(Listeners.class);
 
     private final ConfigurableApplicationContext context;
     private final HadronClient client;
     private final ListenerBeans beans;
-    private final Mappers mappers;
     private final Map<String, Method> firstOfGroup = new ConcurrentHashMap<>();
+    private final Map<String, Method> firstOfStage = new ConcurrentHashMap<>();
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ThreadLocal<Boolean> inListener = ThreadLocal.withInitial(() -> false);
@@ -38,7 +41,6 @@ final class Listeners implements SmartLifecycle {
         this.context = context;
         this.client = client;
         this.beans = beans;
-        this.mappers = new Mappers(context);
     }
 
     @Override
@@ -56,30 +58,73 @@ final class Listeners implements SmartLifecycle {
     private List<Runnable> prepare(Object bean, Class<?> type) {
         List<Runnable> starts = new ArrayList<>();
         beans.listenersOf(type)
-                .forEach((method, listener) -> {
-                    Handler handler =
-                            new ListenerMethod(
-                                    bean,
-                                    method,
-                                    value -> mappers.codec(value, resolved(listener.mapper())));
-                    String group = resolved(listener.group());
-                    SubscriptionBuilder builder = builder(listener, group);
-                    Method first =
-                            firstOfGroup.putIfAbsent(
-                                    resolved(listener.stream()) + " " + group, method);
-                    if (first != null && !first.equals(method)) {
-                        LOG.warn(
-                                "Each message of the group "
-                                        + group
-                                        + " goes to only one of "
-                                        + first
-                                        + " and "
-                                        + method
-                                        + ". Give each @HadronListener its own group if both need all messages.");
+                .forEach((method, annotations) -> {
+                    for (Annotation each : annotations) {
+                        starts.add(
+                                each instanceof HadronStage stage
+                                        ? prepareStage(bean, method, stage)
+                                        : prepareListener(bean, method, (HadronListener) each));
                     }
-                    starts.add(() -> subscribe(builder, group, handler));
                 });
         return starts;
+    }
+
+    private Runnable prepareStage(Object bean, Method declared, HadronStage stage) {
+        BeanMethod method = new BeanMethod(bean, declared, HadronStage.class);
+        Mappers mappers = new Mappers(context, HadronStage.class);
+        StageHandler handler =
+                new StageMethod(
+                        method,
+                        value -> mappers.codec(value, resolved(stage.mapper())),
+                        this::resolved);
+        String pipeline = resolved(stage.pipeline());
+        String stageName = resolved(stage.stage());
+        String name = (pipeline.contains("/") ? "" : "default/") + pipeline + "/" + stageName;
+        Method first = firstOfStage.putIfAbsent(name, declared);
+        if (first != null && !first.equals(declared)) {
+            throw method.unfit(
+                    "shares " + name + " with " + first,
+                    "Keep one method, since each task would go to only one of them.");
+        }
+        StageBuilder builder = client.stage(pipeline, stageName).maxInFlight(stage.maxInFlight());
+        return () -> {
+            try {
+                work(builder, name, handler);
+            } catch (HadronException e) {
+                throw new IllegalStateException(
+                        "the @HadronStage " + declared + " cannot start: " + e.getMessage(), e);
+            }
+        };
+    }
+
+    private void work(StageBuilder builder, String name, StageHandler handler) {
+        Subscription worker =
+                builder.handle(task -> {
+                    inListener.set(true);
+                    return handler.handle(task);
+                });
+        keep("worker", name, worker);
+    }
+
+    private Runnable prepareListener(Object bean, Method method, HadronListener listener) {
+        Mappers mappers = new Mappers(context, HadronListener.class);
+        Handler handler =
+                new ListenerMethod(
+                        bean, method, value -> mappers.codec(value, resolved(listener.mapper())));
+        String group = resolved(listener.group());
+        SubscriptionBuilder builder = builder(listener, group);
+        Method first = firstOfGroup.putIfAbsent(resolved(listener.stream()) + " " + group, method);
+        if (first != null && !first.equals(method)) {
+            LOG.warn(
+                    "Each message of the group "
+                            + group
+                            + " goes to only one of "
+                            + first
+                            + " and "
+                            + method
+                            + ". Give each @HadronListener its own group if both need all messages.");
+        }
+        return () -> subscribe(builder, group, handler);
     }
 
     private SubscriptionBuilder builder(HadronListener listener, String group) {
@@ -105,18 +150,25 @@ final class Listeners implements SmartLifecycle {
                     inListener.set(true);
                     return handler.handle(delivery);
                 });
+        keep("listener", group, subscription);
+    }
+
+    private void keep(String kind, String name, Subscription subscription) {
         subscriptions.add(subscription);
         // The thread also keeps an application without a web server alive.
-        Thread watch = new Thread(() -> watch(group, subscription), "hadron-listener-" + group);
+        Thread watch =
+                new Thread(
+                        () -> watch("the " + kind + " of " + name, subscription),
+                        "hadron-" + kind + "-" + name);
         watch.setDaemon(false);
         watch.start();
     }
 
-    private void watch(String group, Subscription subscription) {
+    private void watch(String subject, Subscription subscription) {
         try {
             subscription.await();
         } catch (HadronException e) {
-            String failure = "the listener of " + group + " has ended: " + e.getMessage();
+            String failure = subject + " has ended: " + e.getMessage();
             failures.add(failure);
             LOG.error(failure);
         } catch (InterruptedException e) {

@@ -10,23 +10,26 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
-/** Chooses the application's JSON mapper for the value of a listener. */
+/** Chooses the application's JSON mapper for the values of a listener or a stage. */
 final class Mappers {
     private static final Log LOG = LogFactory.getLog(Mappers.class);
     private static final String JACKSON_3 = "tools.jackson.databind.";
     private static final String JACKSON_2 = "com.fasterxml.jackson.databind.";
-    private static final String CHOOSE = "name the bean in @HadronListener(mapper = ...).";
 
     private final ApplicationContext context;
+    private final String user;
+    private final String advice;
 
-    Mappers(ApplicationContext context) {
+    Mappers(ApplicationContext context, Class<?> annotation) {
+        this.user = "@" + annotation.getSimpleName();
+        this.advice = "name the bean in " + user + "(mapper = ...).";
         this.context = context;
     }
 
     /**
      * Returns the codec for a class.
      *
-     * @param named the bean that the listener names; empty = none
+     * @param named the bean that the annotation names; empty = none
      */
     Codec<?> codec(Class<?> type, String named) {
         if (!named.isEmpty()) {
@@ -45,12 +48,14 @@ final class Mappers {
         checkAnnotations(type, JACKSON_3, JACKSON_2);
         if (!names(two).isEmpty()) {
             LOG.warn(
-                    "A @HadronListener reads "
+                    "A "
+                            + user
+                            + " reads "
                             + type.getName()
                             + " with the mapper of Jackson 3, not with "
                             + names(two)
                             + " of Jackson 2. To choose, "
-                            + CHOOSE);
+                            + advice);
         }
         // The other subclasses read XML, YAML and the like.
         boolean readsJson =
@@ -85,27 +90,31 @@ final class Mappers {
             }
         }
         throw new IllegalStateException(
-                "a @HadronListener cannot choose among the JSON mappers "
+                "a "
+                        + user
+                        + " cannot choose among the JSON mappers "
                         + names(type)
                         + ". Mark one as @Primary, or "
-                        + CHOOSE);
+                        + advice);
     }
 
     /** Each version of Jackson ignores the other's naming strategy, and leaves the fields empty. */
-    private static void checkAnnotations(Class<?> type, String used, String other) {
+    private void checkAnnotations(Class<?> type, String used, String other) {
         String naming = "annotation.JsonNaming";
         Class<?> element = type.isArray() ? type.getComponentType() : type;
         MergedAnnotations all =
                 MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
         if (all.isPresent(other + naming) && !all.isPresent(used + naming)) {
             throw new IllegalStateException(
-                    "the mapper of a @HadronListener would ignore the @JsonNaming of "
+                    "the mapper of a "
+                            + user
+                            + " would ignore the @JsonNaming of "
                             + element.getName()
                             + ". Use "
                             + used
                             + naming
                             + ", or "
-                            + CHOOSE);
+                            + advice);
         }
     }
 }

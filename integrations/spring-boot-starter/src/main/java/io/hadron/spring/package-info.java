@@ -1,4 +1,4 @@
-/** A client bean, listener methods and a health indicator for Spring Boot. */
+/** A client bean, methods for groups and stages, and a health indicator for Spring Boot. */
 @NullMarked
 package io.hadron.spring;
 

@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.hadron.client.Codec;
 import io.hadron.client.Delivery;
+import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Handler;
+import io.hadron.client.StageHandler;
+import io.hadron.client.StageTask;
 import io.hadron.client.Transaction;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -44,6 +47,7 @@ class DiscoveryTest {
     private final AnnotationConfigApplicationContext context =
             new AnnotationConfigApplicationContext();
     private final List<Handler> handlers = new ArrayList<>();
+    private final List<StageHandler> stages = new ArrayList<>();
     private final List<Object> streams = new ArrayList<>();
 
     interface Billing {
@@ -176,6 +180,43 @@ class DiscoveryTest {
         assertThat(deliver("order")).containsExactly("advised order");
     }
 
+    static class Packer implements Packing {
+        @Override
+        @HadronStage(pipeline = "fulfil", stage = "pack")
+        public void pack(String order) {
+            CALLS.add(order);
+        }
+    }
+
+    interface Packing {
+        void pack(String order);
+    }
+
+    static class HiddenStage {
+        @Bean
+        Packing packing() {
+            return (Packing) new ProxyFactory(new Packer()).getProxy();
+        }
+    }
+
+    @Test
+    void aStageOfALazyProxyIsFound() throws Exception {
+        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+        start(HiddenStage.class);
+        for (StageHandler stage : stages) {
+            stage.handle(StageTask.of(Event.record(null, "order")));
+        }
+        assertThat(CALLS).containsExactly("order");
+    }
+
+    static class SameStage {
+        @HadronStage(pipeline = "fulfil", stage = "pack")
+        void pack() {}
+
+        @HadronStage(pipeline = "default/fulfil", stage = "pack")
+        void ship() {}
+    }
+
     record Order(int totalCents) {}
 
     static class OwnMapper {
@@ -236,6 +277,7 @@ class DiscoveryTest {
         "HiddenPrototype, is not a singleton",
         "Detached, must not be @Async",
         "WantsTransaction, Remove the parameter",
+        "SameStage, Keep one method",
         "UnknownPlaceholder, shop.group"
     })
     void anUnfitListenerFailsTheStartBeforeAnyOtherListens(String bean, String reason)
@@ -268,6 +310,9 @@ class DiscoveryTest {
     private Object answer(Method method, Object[] arguments) {
         if (method.getName().equals("subscription")) {
             streams.add(arguments[0]);
+        } else if (method.getName().equals("handle")
+                && arguments[0] instanceof StageHandler stage) {
+            stages.add(stage);
         } else if (method.getName().equals("handle")) {
             handlers.add((Handler) arguments[0]);
         }
