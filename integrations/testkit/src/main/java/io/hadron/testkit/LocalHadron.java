@@ -195,8 +195,8 @@ public final class LocalHadron implements HadronClient {
     }
 
     /**
-     * Moves the broker's clock. Back-offs, time limits and delays end in their order, and the
-     * broker {@link #settle settles} after each.
+     * Moves the broker's clock. Back-offs, time limits, delays and waits end in their order, and
+     * the broker {@link #settle settles} after each.
      *
      * @param time 0 to 10 years
      */
@@ -226,7 +226,7 @@ public final class LocalHadron implements HadronClient {
     /**
      * Waits until the broker has nothing to do, and the handlers of stages and groups have
      * returned. A handler that blocks, or a consumer that is not polled, is left behind after the
-     * {@link #patience}.
+     * {@link #patience}. An instance that waits for an event or a time counts as settled.
      */
     public synchronized void settle() {
         // The answer proves that the broker has got all earlier requests of the client.
