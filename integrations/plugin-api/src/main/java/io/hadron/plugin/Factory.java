@@ -10,8 +10,11 @@ package io.hadron.plugin;
  * moves.
  */
 public interface Factory {
-    /** The version of this API. It rises when the API gains something. */
-    int API_VERSION = 1;
+    /**
+     * The version of this API. It rises when the API gains something. Version 2 has the items,
+     * lists and causes of stages.
+     */
+    int API_VERSION = 2;
 
     /**
      * The name of the type in documents: the value of {@code source}, {@code sink} or {@code run}.

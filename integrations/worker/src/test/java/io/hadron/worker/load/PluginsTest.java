@@ -195,6 +195,45 @@ class PluginsTest {
     }
 
     @Test
+    void aJarFansOutJoinsAndCompensates() throws Exception {
+        pushes.push("code", Pushes.jar("a", Samples.Lines.class));
+        Files.writeString(tenant.secrets().resolve("crm-key"), "open-sesame");
+        tenant.apply(
+                """
+                {kind: Stream, metadata: {name: in}}
+                ---
+                {kind: Stream, metadata: {name: out}}
+                ---
+                {kind: Account, metadata: {name: crm}, spec: {secrets: {key: crm-key}}}
+                ---
+                kind: Pipeline
+                metadata: {name: flow}
+                spec:
+                  input: in
+                  stages:
+                    - {name: split, outputs: [{name: lines, many: true}]}
+                    - {name: number, each: split.lines, outputs: [{name: out}]}
+                    - {name: join, dependencies: [number.out], outputs: [{name: out, stream: out}]}
+                    - {name: undo, onFailure: [number], dependencies: [number.out], outputs: [{name: out, stream: out}]}
+                """);
+        for (String stage : List.of("split", "number", "join", "undo")) {
+            tenant.apply(
+                    "{kind: Connector, metadata: {name: %s}, spec: {stage: flow/%s, run: code, account: crm}}"
+                            .formatted(stage, stage));
+        }
+        List.of("a\nb\nc", "", "a\nleak\nc").forEach(lines -> publish("in", lines));
+        worker("w1");
+
+        await("three results", () -> tenant.values("out").size() == 3);
+        assertThat(tenant.values("out"))
+                .contains("joined [0a, 1b, 2c]", "joined []")
+                .anySatisfy(value ->
+                        assertThat(value)
+                                .contains("undone [0a, 2c]", "stage=number", "wrong key")
+                                .doesNotContain("open-sesame"));
+    }
+
+    @Test
     void aProgramHandlesAStageOnceItsSecretExistsButNoLoop() throws Exception {
         pushes.push(
                 "code",

@@ -2,8 +2,10 @@ package io.hadron.worker.load;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hadron.client.Event;
+import io.hadron.client.Message;
 import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.StageTask;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Sink;
@@ -21,6 +23,8 @@ import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +62,55 @@ public final class Samples {
                     Thread.currentThread().getContextClassLoader().getResourceAsStream("version")) {
                 return new String(in.readAllBytes(), StandardCharsets.UTF_8);
             }
+        }
+    }
+
+    /** Handles all stages of a workflow over the lines of an event. */
+    public static final class Lines implements StageFactory {
+        @Override
+        public String name() {
+            return "lines";
+        }
+
+        @Override
+        public int apiVersion() {
+            return 2;
+        }
+
+        @Override
+        public StageHandler open(Context context) {
+            return task ->
+                    switch (task.stage()) {
+                        case "split" ->
+                                StageOutcome.done()
+                                        .outputs(
+                                                "lines",
+                                                text(task.root())
+                                                        .lines()
+                                                        .map(line -> Event.record(null, line))
+                                                        .toList());
+                        case "number" -> {
+                            if (text(task.item()).equals("leak")) {
+                                throw new Fatal("wrong key " + context.secret("key"));
+                            }
+                            yield out(task.index() + text(task.item()));
+                        }
+                        case "join" -> out("joined " + numbered(task));
+                        default ->
+                                out("undone " + numbered(task) + " " + task.cause().orElseThrow());
+                    };
+        }
+
+        private static List<String> numbered(StageTask task) {
+            return task.inputList("number.out").stream().map(Lines::text).toList();
+        }
+
+        private static String text(Message message) {
+            return Objects.requireNonNull(message.valueText());
+        }
+
+        private static StageOutcome out(String value) {
+            return StageOutcome.done().output("out", Event.record(null, value));
         }
     }
 
