@@ -74,12 +74,12 @@ class VirtualWorkflowsTest extends LocalTest {
                             "{kind: Pipeline, metadata: {name: p}, spec: {input: in, triggers: [go], stages: ["
                                     + WAIT
                                     + "]}}");
-            quiet.publish("in", Event.ofType("go", "{}").key("k"));
+            String id = "0/" + quiet.publish("in", Event.ofType("go", "{}").key("k")).offset();
             long before = node.shard().whenIdle(node.shard()::actions);
 
             quiet.advance(Duration.ofDays(2));
 
-            assertThat(quiet.admin().pipelines().instance("p", "0/0").state()).isEqualTo("PARKED");
+            assertThat(quiet.admin().pipelines().instance("p", id).state()).isEqualTo("PARKED");
             assertThat(node.shard().whenIdle(node.shard()::actions) - before).isLessThan(500);
         }
     }
