@@ -42,6 +42,16 @@ public interface Interceptor {
     }
 
     /**
+     * Called once for each worker of a stage. Returns the handler to use in its place. The outputs
+     * of a stage do not pass {@link #publishing}.
+     *
+     * @param pipeline as {@code namespace/name}
+     */
+    default StageHandler working(String pipeline, String stage, StageHandler handler) {
+        return handler;
+    }
+
+    /**
      * Called on a thread of the client when messages of a group arrive, also for consumers that
      * poll.
      */

@@ -5,11 +5,14 @@ import io.hadron.client.Handler;
 import io.hadron.client.Interceptor;
 import io.hadron.client.Outcome;
 import io.hadron.client.ReceiptCallback;
+import io.hadron.client.StageHandler;
+import io.hadron.client.StageOutcome;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -73,17 +76,44 @@ public final class MicrometerMetrics implements Interceptor {
                         Outcome.Reject.class,
                         timer.apply("reject"));
         Timer failed = timer.apply("exception");
-        return delivery -> {
-            Timer.Sample sample = Timer.start(registry);
-            Outcome outcome = null;
-            try {
-                outcome = handler.handle(delivery);
-                return outcome;
-            } finally {
-                sample.stop(
-                        outcome == null ? failed : timers.getOrDefault(outcome.getClass(), failed));
-            }
-        };
+        return delivery -> timed(() -> handler.handle(delivery), timers, failed);
+    }
+
+    @Override
+    public StageHandler working(String pipeline, String stage, StageHandler handler) {
+        Function<String, Timer> timer =
+                result ->
+                        registry.timer(
+                                "hadron.client.stage",
+                                "pipeline",
+                                pipeline,
+                                "stage",
+                                stage,
+                                "result",
+                                result);
+        Map<Class<?>, Timer> timers =
+                Map.of(
+                        StageOutcome.Done.class,
+                        timer.apply("done"),
+                        StageOutcome.RetryLater.class,
+                        timer.apply("retry"),
+                        StageOutcome.Reject.class,
+                        timer.apply("reject"));
+        Timer failed = timer.apply("exception");
+        return task -> timed(() -> handler.handle(task), timers, failed);
+    }
+
+    private <T> T timed(Callable<T> call, Map<Class<?>, Timer> byOutcome, Timer failed)
+            throws Exception {
+        Timer.Sample sample = Timer.start(registry);
+        T outcome = null;
+        try {
+            outcome = call.call();
+            return outcome;
+        } finally {
+            sample.stop(
+                    outcome == null ? failed : byOutcome.getOrDefault(outcome.getClass(), failed));
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.hadron.client.Handler;
 import io.hadron.client.Interceptor;
 import io.hadron.client.Message;
 import io.hadron.client.ReceiptCallback;
+import io.hadron.client.StageHandler;
 import io.hadron.proto.batch.RecordHeader;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,23 +109,39 @@ public final class OpenTelemetryTraces implements Interceptor {
 
     @Override
     public Handler handling(String stream, String group, Handler handler) {
-        return delivery -> {
-            Context parent = contextOf(delivery);
-            Span span =
-                    span("process", stream)
-                            .setSpanKind(SpanKind.CONSUMER)
-                            .setParent(parent)
-                            .setAttribute("messaging.consumer.group.name", group)
-                            .startSpan();
-            try (Scope scope = parent.with(span).makeCurrent()) {
-                return handler.handle(delivery);
-            } catch (Exception | Error e) {
-                failed(span, e);
-                throw e;
-            } finally {
-                at(span, delivery.partition(), delivery.offset()).end();
+        return delivery ->
+                process(
+                        span("process", stream)
+                                .setAttribute("messaging.consumer.group.name", group),
+                        delivery,
+                        () -> handler.handle(delivery));
+    }
+
+    @Override
+    public StageHandler working(String pipeline, String stage, StageHandler handler) {
+        return task -> {
+            SpanBuilder span =
+                    span("process", pipeline + "/" + stage)
+                            .setAttribute("messaging.hadron.instance", task.instance())
+                            .setAttribute("messaging.hadron.attempt", task.attempt());
+            if (task.hasItem()) {
+                span.setAttribute("messaging.hadron.index", task.index());
             }
+            return process(span, task.root(), () -> handler.handle(task));
         };
+    }
+
+    private <T> T process(SpanBuilder builder, Message message, Callable<T> call) throws Exception {
+        Context parent = contextOf(message);
+        Span span = builder.setSpanKind(SpanKind.CONSUMER).setParent(parent).startSpan();
+        try (Scope scope = parent.with(span).makeCurrent()) {
+            return call.call();
+        } catch (Exception | Error e) {
+            failed(span, e);
+            throw e;
+        } finally {
+            at(span, message.partition(), message.offset()).end();
+        }
     }
 
     private SpanBuilder span(String operation, String stream) {

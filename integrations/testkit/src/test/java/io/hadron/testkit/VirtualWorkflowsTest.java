@@ -8,6 +8,7 @@ import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -55,7 +56,13 @@ class VirtualWorkflowsTest extends LocalTest {
                 "{name: expire, onFailure: [w]}");
         Instant start = hadron.now();
         for (String stage : List.of("remind", "expire")) {
-            note(stage, _ -> stage + " " + Duration.between(start, hadron.now()).withNanos(0));
+            note(
+                    stage,
+                    _ ->
+                            stage
+                                    + " "
+                                    + Duration.between(start, hadron.now())
+                                            .truncatedTo(ChronoUnit.SECONDS));
         }
         String id = send("go", "k");
 

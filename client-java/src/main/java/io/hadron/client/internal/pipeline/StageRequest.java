@@ -1,6 +1,7 @@
 package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.ErrorListener;
+import io.hadron.client.Interceptor;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.StageBuilder;
 import io.hadron.client.StageHandler;
@@ -13,6 +14,7 @@ import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.pull.PullChannel;
 import io.hadron.client.internal.pull.Puller;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -84,7 +86,7 @@ public final class StageRequest implements StageBuilder {
         RunningWorker worker =
                 new RunningWorker(
                         settings,
-                        Objects.requireNonNull(handler),
+                        intercepted(Objects.requireNonNull(handler)),
                         closed -> register.accept(closed, false));
         register.accept(worker, true);
         try {
@@ -97,6 +99,15 @@ public final class StageRequest implements StageBuilder {
             throw e;
         }
         return worker;
+    }
+
+    private StageHandler intercepted(StageHandler handler) {
+        List<Interceptor> interceptors = lane.options().interceptors();
+        StageHandler whole = handler;
+        for (int i = interceptors.size() - 1; i >= 0; i--) {
+            whole = interceptors.get(i).working(pipeline.toString(), stage, whole);
+        }
+        return whole;
     }
 
     public Puller<StageTask> puller(ReadMemory memory) {

@@ -14,13 +14,16 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Interceptor;
 import io.hadron.client.Outcome;
 import io.hadron.client.Publisher;
+import io.hadron.client.StageOutcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.Transaction;
 import io.hadron.client.TypedPublisher;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.StreamOptions;
 import io.hadron.client.observe.MicrometerMetrics;
 import io.hadron.client.observe.OpenTelemetryTraces;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.propagation.ContextPropagators;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -92,24 +95,54 @@ class ServiceClientTest {
         }
     }
 
+    private static OpenTelemetrySdk telemetry(InMemorySpanExporter spans) {
+        return OpenTelemetrySdk.builder()
+                .setTracerProvider(
+                        SdkTracerProvider.builder()
+                                .addSpanProcessor(SimpleSpanProcessor.create(spans))
+                                .build())
+                .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance()))
+                .build();
+    }
+
+    @Test
+    void aStageContinuesTheTraceOfItsEvent() throws InterruptedException {
+        var spans = InMemorySpanExporter.create();
+        try (HadronClient hadron =
+                HadronClient.builder(NODE.url())
+                        .intercept(new OpenTelemetryTraces(telemetry(spans)))
+                        .connect()) {
+            hadron.admin().createStream(stream);
+            String namespace = stream.substring(0, stream.indexOf('/'));
+            String pipeline =
+                    "{kind: Pipeline, metadata: {namespace: %s, name: traced}, spec: {input: orders, stages: [{name: a}]}}"
+                            .formatted(namespace);
+            hadron.admin().apply(ChangeSet.of("traced", pipeline));
+            hadron.publisher(stream)
+                    .publish(
+                            Event.record("k", "v")
+                                    .header("traceparent", "00-" + TRACE + "-b7ad6b7169203331-01"));
+            hadron.stage(namespace + "/traced", "a")
+                    .handle(_ -> {
+                        seen.add(Span.current().getSpanContext().getTraceId());
+                        return StageOutcome.done();
+                    });
+            assertThat(seen.take()).isEqualTo(TRACE);
+        }
+        assertThat(spans.getFinishedSpanItems())
+                .extracting(SpanData::getName)
+                .anyMatch(name -> name.matches("process .+/traced/a"));
+    }
+
     @Test
     void interceptorsAddHeadersMetricsAndTraces() throws InterruptedException {
         var meters = new SimpleMeterRegistry();
         var spans = InMemorySpanExporter.create();
-        var telemetry =
-                OpenTelemetrySdk.builder()
-                        .setTracerProvider(
-                                SdkTracerProvider.builder()
-                                        .addSpanProcessor(SimpleSpanProcessor.create(spans))
-                                        .build())
-                        .setPropagators(
-                                ContextPropagators.create(W3CTraceContextPropagator.getInstance()))
-                        .build();
         try (HadronClient hadron =
                 HadronClient.builder(NODE.url())
                         .intercept(Interceptor.onPublish(event -> event.header("tenant", "north")))
                         .intercept(new MicrometerMetrics(meters))
-                        .intercept(new OpenTelemetryTraces(telemetry))
+                        .intercept(new OpenTelemetryTraces(telemetry(spans)))
                         .connect()) {
             hadron.admin().createStream(stream);
             hadron.publisher(stream)
