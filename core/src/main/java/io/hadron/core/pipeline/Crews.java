@@ -22,7 +22,7 @@ final class Crews {
 
     PipelineStep join(PipelineInput.WorkerJoined input) {
         Pipeline pipeline = state.pipelines.get(input.pipeline());
-        if (pipeline == null || !pipeline.stages.containsKey(input.stage())) {
+        if (pipeline == null || !takesWorkers(pipeline, input.stage())) {
             return PipelineStep.refused(PipelineOutcome.Refusal.UNKNOWN_STAGE);
         }
         Crew crew =
@@ -31,6 +31,12 @@ final class Crews {
         Worker worker = new Worker(crew, input.name(), input.window());
         crew.workers.add(worker);
         return PipelineStep.of(new PipelineOutcome.Joined(worker));
+    }
+
+    private static boolean takesWorkers(Pipeline pipeline, String name) {
+        return pipeline.graphs.values().stream()
+                .flatMap(graph -> graph.spec().stages().stream())
+                .anyMatch(stage -> stage.name().equals(name) && stage.await() == null);
     }
 
     void leave(Worker worker) {

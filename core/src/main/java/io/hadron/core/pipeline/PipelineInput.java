@@ -88,7 +88,7 @@ public sealed interface PipelineInput {
 
     /**
      * Adds a worker that holds up to {@code window} tasks. It is refused if the pipeline is
-     * unknown, or no revision has the stage.
+     * unknown, or no revision has the stage as one with tasks.
      */
     record WorkerJoined(ObjectId pipeline, String stage, String name, int window)
             implements PipelineInput {}
