@@ -133,8 +133,15 @@ final class Outlook {
                                 && graph.node(later).needs().getLast().stage() == stage);
     }
 
-    /** Returns why a stage is skipped or stopped; empty in any other state. */
+    /** Returns why a stage is skipped, stopped or not called; otherwise empty. */
     String detail(int stage) {
+        List<String> named = instance.graph.stage(stage).onFailure();
+        if (states[stage] == State.PENDING
+                && !named.isEmpty()
+                && !isCalled(stage)
+                && !instance.flow().cancelling) {
+            return "runs only if " + String.join(" or ", named) + " is given up";
+        }
         return states[stage] == State.SKIPPED
                 ? whySkipped(stage)
                 : states[stage] == State.STOPPED ? whyStopped(stage) : "";
