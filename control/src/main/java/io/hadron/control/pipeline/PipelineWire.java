@@ -3,6 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.InstanceView;
 import io.hadron.core.pipeline.Note;
+import io.hadron.core.pipeline.Phase;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -76,11 +77,13 @@ final class PipelineWire {
      *     reason
      */
     static InstanceRow.Builder row(InstanceView instance, boolean whole) {
+        boolean compensated = instance.phase() == Phase.COMPENSATED;
         InstanceRow.Builder row =
                 InstanceRow.newBuilder()
                         .setOffset(instance.offset())
                         .setRun(instance.run())
-                        .setPhase(instance.phase().name())
+                        .setPhase((compensated ? Phase.CANCELLED : instance.phase()).name())
+                        .setCompensated(compensated)
                         .setRevision(instance.graph().revision())
                         .setCancelling(instance.isCancelling())
                         .setStartedMs(instance.startedMs())

@@ -112,13 +112,11 @@ final class PipelinesFromWire {
     }
 
     static InstanceInfo instance(int partition, InstanceRow row, long nowMs) {
-        boolean ended =
-                List.of("DONE", "COMPENSATED", "CANCELLED", "DEAD_LETTERED")
-                        .contains(row.getPhase());
+        boolean ended = List.of("DONE", "CANCELLED", "DEAD_LETTERED").contains(row.getPhase());
         return new InstanceInfo(
                 partition + "/" + row.getOffset(),
                 row.getRun(),
-                row.getPhase(),
+                row.getCompensated() ? "COMPENSATED" : row.getPhase(),
                 row.getRevision(),
                 new InstanceInfo.Origin(
                         row.hasKey() ? row.getKey() : null,
