@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.stream.PartitionPlace;
+import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.PipelineView;
@@ -15,14 +15,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Reports the unfinished work of the pipelines of a partition. Shard thread only. */
-record PipelineBacklog(PipelinesView pipelines, PartitionPlace place) {
+record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
     List<ObjectBacklog> count() {
         List<ObjectBacklog> all = new ArrayList<>();
         for (ObjectId id : pipelines.ids()) {
             PipelineView view = Objects.requireNonNull(pipelines.pipeline(id));
-            all.add(of(view).setObject(id.value()).addPartitions(place.index()).build());
+            all.add(
+                    of(view).setObject(id.value())
+                            .addPartitions(partition.place().index())
+                            .setUnread(lag(view, partition))
+                            .build());
         }
         return all;
+    }
+
+    /** Returns the records of the input that a pipeline has not looked at. */
+    static long lag(PipelineView view, StreamController partition) {
+        long lag =
+                partition.log().committedEnd()
+                        - view.head()
+                        - partition.visible().hiddenFrom(view.head());
+        lag +=
+                view.undecided().entrySet().stream()
+                        .mapToLong(range -> range.getValue() - range.getKey())
+                        .sum();
+        return Math.max(0, lag);
     }
 
     private static ObjectBacklog.Builder of(PipelineView view) {
@@ -41,6 +58,7 @@ record PipelineBacklog(PipelinesView pipelines, PartitionPlace place) {
         return ObjectBacklog.newBuilder()
                 .setPaused(view.isPaused())
                 .setUnfinished(view.counts().open())
+                .setKeyedOpen(view.findsByKey() ? view.counts().open() : 0)
                 .putAllOutputs(outputs)
                 .putAllStages(stages);
     }
@@ -51,7 +69,7 @@ record PipelineBacklog(PipelinesView pipelines, PartitionPlace place) {
             PipelineView view = Objects.requireNonNull(pipelines.pipeline(id));
             if (view.head() < lowMark) {
                 warnings.add(
-                        place
+                        partition.place()
                                 + ": the pipeline "
                                 + view.name()
                                 + " loses "

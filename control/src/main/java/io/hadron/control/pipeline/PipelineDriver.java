@@ -124,14 +124,14 @@ public final class PipelineDriver implements LogMachine {
 
     @Override
     public List<ObjectBacklog> backlog() {
-        return new PipelineBacklog(view(), partition.place()).count();
+        return new PipelineBacklog(view(), partition).count();
     }
 
     @Override
     public List<String> trimWarnings(long lowMark) {
         return term == null
                 ? List.of()
-                : new PipelineBacklog(view(), partition.place()).trimWarnings(lowMark);
+                : new PipelineBacklog(view(), partition).trimWarnings(lowMark);
     }
 
     private PipelinesView view() {

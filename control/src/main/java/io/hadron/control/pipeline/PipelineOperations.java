@@ -105,19 +105,11 @@ public final class PipelineOperations {
 
     private PipelineFigures figures(ObjectId id, PipelineView view) {
         StreamController partition = writer.partition;
-        long lag =
-                partition.log().committedEnd()
-                        - view.head()
-                        - partition.visible().hiddenFrom(view.head());
-        lag +=
-                view.undecided().entrySet().stream()
-                        .mapToLong(range -> range.getValue() - range.getKey())
-                        .sum();
         long now = writer.nowMs();
         writer.step(new PipelineInput.EndBackOffs(id, now));
         return PipelineWire.figures(view, now)
                 .setPartition(partition.place().index())
-                .setLag(Math.max(0, lag))
+                .setLag(PipelineBacklog.lag(view, partition))
                 .setProblem(Objects.requireNonNullElse(problems.apply(id), ""))
                 .build();
     }
