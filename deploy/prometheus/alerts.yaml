@@ -114,6 +114,13 @@ groups:
         annotations:
           summary: "Instances are parked. See hadron pipeline instances {{ $labels.namespace }}/{{ $labels.pipeline }} --parked."
 
+      - alert: HadronScheduleStuck
+        expr: max by (namespace, schedule) (hadron_schedule_stuck) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A schedule publishes no events. See hadron describe Schedule/{{ $labels.namespace }}/{{ $labels.schedule }}."
+
       - alert: HadronMirrorStopped
         expr: sum by (link, namespace, stream) (hadron_mirror_stopped) > 0
         labels: {severity: critical}

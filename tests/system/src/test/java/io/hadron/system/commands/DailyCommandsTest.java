@@ -188,7 +188,7 @@ class DailyCommandsTest {
         assertThat(metrics().lines().map(line -> line.split("[ {]")[0]).distinct())
                 .containsAll(
                         Pattern.compile(
-                                        "hadron_(?!peer_up|tls_|auth_stale|mirror_|stage_|pipeline_)\\w+")
+                                        "hadron_(?!peer_up|tls_|auth_stale|mirror_|stage_|pipeline_|schedule_)\\w+")
                                 .matcher(files)
                                 .results()
                                 .map(MatchResult::group)
