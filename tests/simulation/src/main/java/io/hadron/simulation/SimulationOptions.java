@@ -118,7 +118,7 @@ public record SimulationOptions(
     /** Draws the faults of the run. */
     Mixture mixture(Dice dice) {
         // One node gets through more of a graph, in a fraction of the time.
-        boolean alone = load == Load.WORKFLOWS && dice.chance(0.5) && nodes == 0;
+        boolean alone = load == Load.WORKFLOWS && dice.chance(0.65) && nodes == 0;
         Mixture drawn = Mixture.draw(dice.split(), without, alone ? 1 : nodes);
         if (load == Load.WORKFLOWS || load == Load.SCHEDULES) {
             drawn = drawn.withSkewOfAtMost(WORKFLOW_SKEW_MS);

@@ -210,7 +210,11 @@ public enum PlantedBug {
     /** A workflow ignores {@code deadLetter}. */
     WORKFLOW_PARKS_DEAD_LETTERS("X1"),
     /** A pipeline that finds instances by key does not run them in order. */
-    WAITS_IGNORE_KEY_ORDER("X1");
+    WAITS_IGNORE_KEY_ORDER("X1"),
+    /** A paused workflow stays paused. */
+    RESUME_IGNORED("X5"),
+    /** A machine that comes from a snapshot misses a pause. */
+    SNAPSHOT_MISSES_PAUSE("X6");
 
     private final String promises;
 

@@ -5,13 +5,16 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.PipelineEntry;
 import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineRecords;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskShape;
 import io.hadron.simulation.controller.WorkflowPlan;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -137,8 +140,17 @@ public final class WorkflowSabotage {
         } else if (bug == PlantedBug.RERUN_KEEPS_REVISION
                 && order == PipelineOrder.ORDER_RERUN_LATEST) {
             order = PipelineOrder.ORDER_RERUN;
+        } else if (bug == PlantedBug.RESUME_IGNORED && order == PipelineOrder.ORDER_RESUME) {
+            order = PipelineOrder.ORDER_PAUSE;
         }
         return request.toBuilder().setOrder(order).build();
+    }
+
+    /** Tells whether a machine that comes from a snapshot gets the record. */
+    public static boolean isReplayed(PlantedBug bug, ByteBuffer record) {
+        return bug != PlantedBug.SNAPSHOT_MISSES_PAUSE
+                || !PipelineRecords.entries(record).stream()
+                        .allMatch(PipelineEntry.PauseChanged.class::isInstance);
     }
 
     /** Makes decisions in the leader's machine that no driver makes. */

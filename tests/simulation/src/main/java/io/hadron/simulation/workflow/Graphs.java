@@ -57,8 +57,8 @@ final class Graphs {
     Graphs(Dice dice) {
         this.dice = dice;
         this.branches = dice.pick(List.of(0.0, 0.3, 0.7));
-        this.waits = dice.pick(List.of(0.0, 0.25, 0.5));
-        this.lists = dice.pick(List.of(0.0, 0.3, 0.6));
+        this.waits = dice.pick(List.of(0.0, 0.15, 0.25, 0.5));
+        this.lists = dice.pick(List.of(0.0, 0.5, 0.9));
         this.handlers = dice.pick(List.of(0.0, 0.3, 0.5));
     }
 
@@ -118,7 +118,12 @@ final class Graphs {
             }
         }
         StageSpec.Await await = dice.chance(waits) ? await() : null;
-        boolean each = await == null && !givenLists.isEmpty() && dice.chance(0.5);
+        boolean each = await == null && !givenLists.isEmpty() && dice.chance(0.7);
+        // The results of items are rare among all outputs, so joins and their handlers get help.
+        if (!stages.isEmpty() && stages.getLast().each() != null && dice.chance(0.5)) {
+            earlier = List.of(earlier.getLast());
+            given.removeIf(output -> !output.stage().equals(stages.getLast().name()));
+        }
         return new StageSpec(
                 name,
                 some(earlier, dice.pick(List.of(0, 0, 1, 1, 2))),

@@ -15,6 +15,7 @@ import io.hadron.proto.batch.BatchView;
 import io.hadron.simulation.broker.Audit;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.cluster.RunScene;
+import io.hadron.simulation.sabotage.WorkflowSabotage;
 import io.hadron.simulation.workflow.model.BrokenRule;
 import io.hadron.simulation.workflow.model.ModelInstance;
 import io.hadron.simulation.workflow.model.WorkflowModel;
@@ -95,7 +96,9 @@ final class LogChecker {
                     outputs);
         }
         replayed.replay(record, offset);
-        restored.replay(record, offset);
+        if (WorkflowSabotage.isReplayed(scene.bug, record)) {
+            restored.replay(record, offset);
+        }
         PipelineView view = view();
         if (view != null) {
             compare(view, model.takeTouched());

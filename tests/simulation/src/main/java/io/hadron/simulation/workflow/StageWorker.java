@@ -172,8 +172,9 @@ final class StageWorker {
                     continue;
                 }
                 // Lists of lists would grow with each stage.
-                int count =
-                        target.getMany() ? dice.between(0, shape.getEach().isEmpty() ? 3 : 2) : 1;
+                List<Integer> lengths =
+                        shape.getEach().isEmpty() ? List.of(0, 1, 2, 2, 3, 3) : List.of(0, 1, 2);
+                int count = target.getMany() ? dice.pick(lengths) : 1;
                 outputs.put(
                         shape.getOutputs(i),
                         Stream.generate(() -> Evidence.OUTPUT + task.stage() + "-" + written++)

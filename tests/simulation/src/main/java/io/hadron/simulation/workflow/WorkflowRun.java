@@ -107,9 +107,7 @@ public final class WorkflowRun implements RunPart {
         mostReplies = Math.max(mostReplies, waits == 0 ? 0 : waits + 2);
     }
 
-    /**
-     * Workers connect only to stages with tasks. Idle connections would double the cost of a run.
-     */
+    /** Workers connect only to stages with tasks. Idle connections would slow the run. */
     private void callWorkers() {
         for (ModelInstance instance : model.open()) {
             for (String stage : instance.busyStages()) {
