@@ -44,10 +44,10 @@ final class Evidence implements Witness {
     private final long skewMs;
     private final long input;
     private final SimRecords records = new SimRecords();
-    private final SortedMap<Long, Mail> events = new TreeMap<>();
+    private final NavigableMap<Long, Mail> events = new TreeMap<>();
 
     /** The events of open and rolled-back transactions. */
-    private final SortedMap<Long, Mail> written = new TreeMap<>();
+    private final NavigableMap<Long, Mail> written = new TreeMap<>();
 
     /** For ends of the input, the time from which no open transaction hid the records below. */
     private final NavigableMap<Long, Long> readableMs = new TreeMap<>();

@@ -94,6 +94,7 @@ public final class ModelInstance {
 
     private boolean feedsItems(String name) {
         return begun.keySet().stream()
+                .filter(other -> progress(other).ran)
                 .map(this::stage)
                 .anyMatch(stage -> stage.each() != null && stage.each().stage().equals(name));
     }
@@ -139,7 +140,7 @@ public final class ModelInstance {
         List<StageSpec> ready =
                 spec().stages().stream()
                         .filter(stage -> verdicts.mayBegin(stage.name()))
-                        .sorted(Comparator.comparing(this::rank))
+                        .sorted(Comparator.comparingInt(this::rank))
                         .toList();
         List<StageSpec> handler =
                 ready.stream().filter(stage -> !stage.onFailure().isEmpty()).limit(1).toList();

@@ -31,10 +31,14 @@ final class ModelStage {
 
     final List<Item> items = new ArrayList<>();
 
+    /** False if the stage was stopped before it began. */
+    final boolean ran;
+
     long limitMs = Long.MAX_VALUE;
     ModelWaits.@Nullable Kept event;
 
     ModelStage(int count, StageState state) {
+        this.ran = state != StageState.STOPPED;
         for (int i = 0; i < count; i++) {
             items.add(new Item(state));
         }
