@@ -1,0 +1,29 @@
+package io.hadron.server.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.proto.wire.PipelineOrder;
+import io.hadron.proto.wire.PipelineOrderRequest;
+import io.hadron.server.api.access.Needs;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AuditSubjectTest {
+    @ParameterizedTest
+    @CsvSource({
+        "ORDER_CANCEL, cancel",
+        "ORDER_COMPENSATE, cancel --compensate",
+        "ORDER_RETRY_LATEST, retry --latest",
+        "ORDER_RERUN_LATEST, rerun --latest"
+    })
+    void anOrderIsNamedAsItsCommand(PipelineOrder order, String command) {
+        var request = PipelineOrderRequest.newBuilder().setOrder(order).setOffset(7).build();
+        assertThat(
+                        AuditSubject.of(request, new Needs.All(List.of()), MetadataState.genesis())
+                                .detail())
+                .startsWith(command + ", ")
+                .endsWith(", offset 7");
+    }
+}
