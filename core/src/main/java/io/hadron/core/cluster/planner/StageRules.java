@@ -91,8 +91,14 @@ public final class StageRules {
         }
     }
 
-    /** Returns the path of the field in which a stage names a predecessor. */
+    /**
+     * Returns the place of a ring: the stage, or in a workflow its field that names the
+     * predecessor.
+     */
     private String edge(int index, String predecessor) {
+        if (!pipeline.spec().isWorkflow()) {
+            return path(index);
+        }
         StageSpec stage = stages.get(index);
         if (stage.after().contains(predecessor)) {
             return path(index) + ".after";
