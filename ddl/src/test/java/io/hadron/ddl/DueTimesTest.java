@@ -3,13 +3,21 @@ package io.hadron.ddl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.ScheduleSpec;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.ScheduleInfo;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.schedule.Timetable;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -157,5 +165,30 @@ class DueTimesTest {
                                 period("10,40 * * * *", "UTC", 0),
                                 period("20,50 * * * *", "UTC", 30 * MINUTE)));
         assertThat(times.next(0, 3)).containsExactly(10 * MINUTE, 50 * MINUTE, 80 * MINUTE);
+    }
+
+    @Test
+    void aScheduleKeepsItsLastEightTimings() {
+        ObjectMeta meta = ObjectMeta.created(new ObjectId(1), Labels.NONE, null, 0);
+        QualifiedName name = QualifiedName.of("n", "s");
+        IntFunction<ScheduleSpec> at =
+                minute ->
+                        new ScheduleSpec(
+                                CronText.parse(minute + " * * * *"), "UTC", name.name(), "t");
+        ScheduleInfo schedule =
+                ScheduleInfo.created(
+                        meta,
+                        name,
+                        new SchemaObject.StreamInfo(meta, name, StreamSpec.standard()),
+                        at.apply(0));
+        for (int i = 1; i <= 9; i++) {
+            schedule = schedule.changed(meta.revised(i), at.apply(i));
+        }
+        assertThat(schedule.changed(meta.revised(20), at.apply(9)).periods())
+                .map(ScheduleSpec.Period::sinceMs)
+                .containsExactly(2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
+        assertThat(schedule.changed(meta.revised(3), at.apply(30)).periods())
+                .as("after the clock was set back")
+                .containsExactly(at.apply(2).since(2), at.apply(30).since(3));
     }
 }

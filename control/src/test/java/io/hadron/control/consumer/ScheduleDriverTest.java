@@ -6,11 +6,21 @@ import io.hadron.control.schedule.ScheduleDriver;
 import io.hadron.control.schedule.ScheduleSight;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
+import io.hadron.core.cluster.document.Origin;
+import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.proto.wire.ScheduleStatus;
 import io.hadron.storage.memory.MemoryDisk;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -88,5 +98,24 @@ class ScheduleDriverTest {
         bench.until(() -> driver.problem().isEmpty());
         assertThat(status().getState()).isEqualTo("waiting");
         assertThat(status().getLastMs()).isEqualTo(newYear(1971));
+    }
+
+    @Test
+    void theNumberOfSchedulesIsLimited() {
+        List<DesiredObject> more =
+                IntStream.range(0, ScheduleSpec.MAX_SCHEDULES)
+                        .<DesiredObject>mapToObj(i ->
+                                new DesiredSchedule(
+                                        QualifiedName.of("default", "s" + i),
+                                        Labels.NONE,
+                                        SCHEDULE.spec(),
+                                        Origin.NONE))
+                        .toList();
+        assertThat(
+                        Planner.plan(SCHEMA, ChangeSet.apply("", more, ChangeSet.Options.NONE))
+                                .problems())
+                .singleElement()
+                .asString()
+                .contains("2001 schedules");
     }
 }

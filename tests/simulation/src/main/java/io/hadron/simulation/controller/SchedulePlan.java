@@ -34,9 +34,7 @@ public record SchedulePlan(int pace) implements RunPlan {
                 return millis() - retentionMs;
             }
 
-            /**
-             * Differs from the node's own clock from the start, so that drivers keep reading it.
-             */
+            // A day off the node's own clock, so that drivers keep reading this one.
             @Override
             public OptionalLong agreedMs() {
                 return OptionalLong.of(fastMs(millis()));
