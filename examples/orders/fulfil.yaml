@@ -1,3 +1,24 @@
+kind: Pipeline
+metadata: {namespace: shop, name: fulfil}
+spec:
+  input: orders
+  triggers: [order.created]
+  unique: key                                        # one open instance for each order
+  stages:
+    - {name: fraud, outputs: [{name: suspect, optional: true}]}
+    - name: approval
+      dependencies: [fraud.suspect]                  # skipped without that output
+      await: {types: [order.approved], timeout: 2d}  # an event with the order's key
+    - name: charge
+      after: [approval]                              # done or skipped
+      outputs: [{name: paid, stream: payments}, {name: items, many: true}]
+    - {name: pick, each: charge.items, outputs: [{name: picked, stream: stock}]}
+    - {name: ship, dependencies: [pick.picked], outputs: [{name: label, stream: shipments}]}
+    - name: refund
+      onFailure: [pick, ship]
+      dependencies: [charge.paid]
+      outputs: [{name: refunded, stream: refunds}]
+---
 kind: Namespace
 metadata: {name: shop}
 ---
@@ -6,28 +27,13 @@ metadata: {namespace: shop, name: orders}
 spec: {partitions: 3}
 ---
 kind: Stream
-metadata: {namespace: shop, name: stock}
+metadata: {namespace: shop, name: payments}
 ---
 kind: Stream
-metadata: {namespace: shop, name: payments}
+metadata: {namespace: shop, name: stock}
 ---
 kind: Stream
 metadata: {namespace: shop, name: shipments}
 ---
-kind: Pipeline
-metadata: {namespace: shop, name: fulfil}
-spec:
-  input: orders
-  triggers: [order.created]
-  maxParallel: 100
-  stages:
-    - name: reserve
-      outputs: [{name: reserved, stream: stock}]
-    - name: charge
-      after: [reserve]
-      timeout: 30s
-      retry: {maxAttempts: 5, backoff: {from: 50ms, to: 200ms}}
-      outputs: [{name: paid, stream: payments}]
-    - name: ship
-      dependencies: [reserve.reserved, charge.paid]
-      outputs: [{name: label, stream: shipments}]
+kind: Stream
+metadata: {namespace: shop, name: refunds}

@@ -9,9 +9,6 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
-import io.hadron.client.StageHandler;
-import io.hadron.client.StageOutcome;
-import io.hadron.client.StageTask;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.InstanceFilter;
@@ -25,94 +22,50 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** One run of the pipeline demo. */
 final class OrderRun {
-    private static final String PIPELINE = "shop/fulfil";
-    private static final List<String> OUTPUTS =
-            List.of("shop/stock", "shop/payments", "shop/shipments");
+    static final String PIPELINE = "shop/fulfil";
     private static final long PATIENCE_SECONDS = 120;
     private static final long POLL_MS = 20;
-
-    /** The card service fails once for every so many orders, and for some until it is repaired. */
-    private static final int FAILS_ONCE = 50;
-
-    private static final int FAILS_ALWAYS = 1_000;
 
     private final Session session;
     private final DemoNode node;
     private final List<DemoInput.Line> flights;
-    private final AtomicLong calls = new AtomicLong();
-    private volatile boolean repaired;
+    private final List<TicketOrder> orders;
+    private final TicketServices services = new TicketServices();
 
     OrderRun(Session session, DemoNode node, List<DemoInput.Line> flights) {
         this.session = session;
         this.node = node;
         this.flights = flights;
+        this.orders = IntStream.range(0, flights.size()).mapToObj(TicketOrder::new).toList();
     }
 
-    /** Returns whether every step of every order happened once. */
+    /** Returns whether each order was shipped or refunded, once. */
     boolean run(Path documents) throws IOException, InterruptedException {
         try (HadronClient hadron =
                         HadronClient.builder(node.url()).name("demo").onNotice(_ -> {}).connect();
-                Publisher orders = hadron.publisher(apply(hadron, documents))) {
+                Publisher input = hadron.publisher(apply(hadron, documents))) {
             PipelineAdmin admin = hadron.admin().pipelines();
-            work(hadron, "reserve", task -> done(task, "reserved", "seat.reserved"));
-            work(hadron, "charge", this::charge);
-            work(hadron, "ship", task -> done(task, "label", "ticket.shipped"));
-            for (int i = 0; i < flights.size(); i++) {
-                var _ =
-                        orders.publishAsync(
-                                Event.ofType("order.created", flights.get(i).value())
-                                        .key(flights.get(i).key())
-                                        .id(i));
-            }
-            orders.flush();
-            session.say(
-                    "Published "
-                            + Figures.count(flights.size())
-                            + " orders; three workers reserve, charge and ship them.");
-            await(admin, now -> now.instances().done() >= flights.size() / 4);
+            services.start(hadron);
+            publish(input);
+            await(admin, now -> now.instances().done() >= orders.size() / 4);
             node.kill();
             session.say(
                     "kill -9 of the node, after "
-                            + Figures.count(calls.get())
+                            + Figures.count(services.calls())
                             + " calls of handlers.");
             node.restart();
-            PipelineInfo stuck =
-                    await(
-                            admin,
-                            now ->
-                                    now.instances().done() + now.instances().parked()
-                                                    == flights.size()
-                                            && now.instances().running() == 0);
-            session.say("\n$ hadron pipeline list\n" + PipelineText.of(PipelineJson.of(stuck)));
-            String id = admin.instances(PIPELINE, InstanceFilter.PARKED).getFirst().id();
-            session.say(
-                    "$ hadron pipeline show "
-                            + PIPELINE
-                            + " "
-                            + id
-                            + "\n"
-                            + Timeline.text(PIPELINE, admin.instance(PIPELINE, id), stuck));
-            repaired = true;
-            session.say(
-                    "The card service is repaired.\n$ hadron pipeline retry "
-                            + PIPELINE
-                            + " --parked\n"
-                            + admin.retryParked(PIPELINE, "")
-                            + " retried.\n");
-            var _ =
-                    await(
-                            admin,
-                            now -> now.instances().done() == flights.size() && now.unplaced() == 0);
+            release(admin, input);
+            PipelineInfo end = await(admin, now -> now.instances().open() + now.unplaced() == 0);
+            showFirst(admin, InstanceFilter.ALL.withKey(TicketOrder.EVENTFUL.key()), end);
             return check(hadron);
         }
     }
@@ -125,31 +78,60 @@ final class OrderRun {
         return "shop/orders";
     }
 
-    private void work(HadronClient hadron, String stage, StageHandler handler) {
-        var _ =
-                hadron.stage(PIPELINE, stage)
-                        .name(stage + "-service")
-                        .onError((_, _) -> {})
-                        .handle(task -> {
-                            calls.incrementAndGet();
-                            return handler.handle(task);
-                        });
+    private void publish(Publisher input) {
+        for (TicketOrder order : orders) {
+            Event created = Event.ofType("order.created", flights.get(order.number()).value());
+            var _ = input.publishAsync(created.key(order.key()).id(order.number()));
+            if (order.isApprovedEarly()) {
+                approve(input, order);
+            }
+        }
+        input.flush();
+        long early = orders.stream().filter(TicketOrder::isApprovedEarly).count();
+        session.say(
+                "Published "
+                        + Figures.count(orders.size())
+                        + " orders, and "
+                        + Figures.count(early)
+                        + " approvals that come before their wait.");
     }
 
-    private StageOutcome charge(StageTask task) {
-        int order = Integer.parseInt(String.valueOf(task.root().id()));
-        boolean fails =
-                order % FAILS_ALWAYS == 0
-                        ? !repaired
-                        : order % FAILS_ONCE == 0 && task.attempt() == 1;
-        return fails
-                ? StageOutcome.retryLater("card service: 503")
-                : done(task, "paid", "order.paid");
+    private static void approve(Publisher input, TicketOrder order) {
+        var _ = input.publishAsync(Event.ofType("order.approved", "{}").key(order.key()));
     }
 
-    private static StageOutcome done(StageTask task, String output, String type) {
-        return StageOutcome.done()
-                .output(output, Event.ofType(type, "{\"order\":" + task.root().id() + "}"));
+    /** Shows the orders that need a person, then retries or approves them. */
+    private void release(PipelineAdmin admin, Publisher input) throws InterruptedException {
+        List<TicketOrder> late = orders.stream().filter(TicketOrder::isApprovedLate).toList();
+        PipelineInfo stuck =
+                await(
+                        admin,
+                        now ->
+                                now.instances().started() == orders.size()
+                                        && now.instances().waiting() == late.size()
+                                        && now.instances().open()
+                                                == late.size() + now.instances().parked());
+        session.say("\n$ hadron pipeline list\n" + PipelineText.of(PipelineJson.of(stuck)));
+        showFirst(admin, InstanceFilter.PARKED, stuck);
+        services.repairCards();
+        session.say(
+                "The card service is repaired.\n$ hadron pipeline retry "
+                        + PIPELINE
+                        + " --parked\n"
+                        + admin.retryParked(PIPELINE, "")
+                        + " retried.\n");
+        late.forEach(order -> approve(input, order));
+        input.flush();
+        session.say("Approved the " + Figures.count(late.size()) + " waiting orders.\n");
+    }
+
+    private void showFirst(PipelineAdmin admin, InstanceFilter filter, PipelineInfo figures) {
+        var found = admin.instances(PIPELINE, filter);
+        if (!found.isEmpty()) {
+            String id = found.getFirst().id();
+            session.say("$ hadron pipeline show " + PIPELINE + " " + id);
+            session.say(Timeline.text(PIPELINE, admin.instance(PIPELINE, id), figures));
+        }
     }
 
     private static PipelineInfo await(PipelineAdmin admin, Predicate<PipelineInfo> reached)
@@ -170,38 +152,42 @@ final class OrderRun {
 
     private boolean check(HadronClient hadron) {
         ObjectNode result =
-                Json.object().put("orders", flights.size()).put("handlerCalls", calls.get());
+                Json.object().put("orders", orders.size()).put("handlerCalls", services.calls());
         StringBuilder text = new StringBuilder();
         boolean right = true;
-        for (String stream : OUTPUTS) {
-            Set<String> orders = new HashSet<>();
-            long records = 0;
-            try (Reader reader = hadron.reader(stream).from(StartAt.first()).open()) {
-                while (!reader.caughtUp()) {
-                    Message message = reader.poll(Duration.ofMillis(POLL_MS));
-                    if (message != null) {
-                        orders.add(String.valueOf(message.valueText()));
-                        records++;
-                    }
-                }
-            }
-            right &= records == flights.size() && orders.size() == flights.size();
-            result.putObject(stream).put("records", records).put("orders", orders.size());
+        for (OrderStream stream : OrderStream.values()) {
+            List<String> values = read(hadron, stream.path());
+            long served = stream.ordersIn(orders, values);
+            right &= stream.isRight(orders, values);
+            result.putObject(stream.path()).put("records", values.size()).put("orders", served);
             text.append(
                     String.format(
                             Locale.ROOT,
                             "%-16s%,d records for %,d orders%n",
-                            stream,
-                            records,
-                            orders.size()));
+                            stream.path(),
+                            values.size(),
+                            served));
         }
         String verdict =
                 right
                         ? "Every step happened once, in "
-                                + Figures.count(calls.get())
-                                + " calls of handlers.\n"
+                                + Figures.count(services.calls())
+                                + " calls of handlers: each order was shipped or refunded.\n"
                         : "WRONG: steps are missing or repeated.\n";
         session.output().object(result.put("right", right), _ -> text + verdict);
         return right;
+    }
+
+    private static List<String> read(HadronClient hadron, String stream) {
+        List<String> values = new ArrayList<>();
+        try (Reader reader = hadron.reader(stream).from(StartAt.first()).open()) {
+            while (!reader.caughtUp()) {
+                Message message = reader.poll(Duration.ofMillis(POLL_MS));
+                if (message != null) {
+                    values.add(message.valueText());
+                }
+            }
+        }
+        return values;
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "pipeline",
         description = {
             "Show a pipeline at work, and kill the node in the middle.",
-            "Turns 5,000 real flights into ticket orders that are reserved, charged and shipped (examples/orders). The card service fails now and then. Checks that every step happened once."
+            "Turns 5,000 real flights into ticket orders for the workflow in examples/orders. Some wait for an approval, and some shipments fail. Checks that each order was shipped or refunded, once."
         })
 final class PipelineDemoCommand extends CliCommand {
     @Option(

@@ -1,86 +1,60 @@
 package io.hadron.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
-import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
-import io.hadron.client.StageTask;
 import io.hadron.client.Topics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the examples of the guides and the pipeline of the README. */
+/** Runs the examples of the guides. */
 @Timeout(60)
 class GuidesTest {
-    private final String documents = "../../examples/orders/fulfil.yaml";
-
     private interface Cards {
         String charge(String order, String idempotencyKey);
     }
 
+    /** Returns the code blocks of a page that are in this language. */
+    static List<String> blocks(String page, String language) throws IOException {
+        return Pattern.compile("(?s)`{3}" + language + "\n(.*?)`{3}")
+                .matcher(Files.readString(Path.of("../..", page)))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"pipelines", "topics", "testing"})
-    void everyExampleIsInThisFile(String guide) throws IOException {
+    @CsvSource({"pipelines, GuidesTest", "topics, GuidesTest", "workflows, WorkflowsGuideTest"})
+    void everyExampleIsInATest(String guide, String test) throws IOException {
         String source =
-                Files.readString(Path.of("src/test/java/io/hadron/testkit/GuidesTest.java"))
+                Files.readString(Path.of("src/test/java/io/hadron/testkit", test + ".java"))
                         .replaceAll("\\s", "");
-        String page = Files.readString(Path.of("../../docs/guide/" + guide + ".md"));
-        assertThat(Pattern.compile("(?s)`{3}java(.*?)`{3}").matcher(page).results())
+        assertThat(blocks("docs/guide/" + guide + ".md", "java"))
                 .isNotEmpty()
-                .allSatisfy(example ->
-                        assertThat(source).contains(example.group(1).replaceAll("\\s", "")));
+                .allSatisfy(example -> assertThat(source).contains(example.replaceAll("\\s", "")));
     }
 
     @Test
-    void thePipelineOfTheReadme() throws IOException {
-        String readme = Files.readString(Path.of("../../README.md"));
-        String pipeline =
-                Pattern.compile("(?s)`{3}yaml(.*?)`{3}")
-                        .matcher(readme)
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1);
-        List<String> shipped = new CopyOnWriteArrayList<>();
-        try (LocalHadron hadron = LocalHadron.start()) {
-            for (String stream : List.of("orders", "stock", "payments")) {
-                hadron.applyYaml("{kind: Stream, metadata: {name: " + stream + "}}");
-            }
-            hadron.applyYaml(pipeline);
-            hadron.stage("fulfil", "reserve")
-                    .handle(_ -> StageOutcome.done().output("reserved", Event.record(null, "7a")));
-            hadron.stage("fulfil", "charge")
-                    .handle(_ -> StageOutcome.done().output("paid", Event.record(null, "49")));
-            hadron.stage("fulfil", "ship")
-                    .handle(task -> {
-                        shipped.add(task.input("reserve.reserved").valueText());
-                        shipped.add(task.input("charge.paid").valueText());
-                        return StageOutcome.done();
-                    });
-
-            hadron.publish("orders", Event.ofType("order.created", "17"));
-            assertThat(shipped).containsExactly("7a", "49");
-        }
-    }
-
-    @Test
-    void aWorker() {
+    void aWorker() throws IOException {
         Cards cards = (order, _) -> "receipt for " + order;
-        try (LocalHadron hadron = LocalHadron.start().apply(documents)) {
+        try (LocalHadron hadron = LocalHadron.start()) {
+            hadron.applyYaml("{kind: Namespace, metadata: {name: shop}}");
+            for (String stream : List.of("orders", "stock", "payments")) {
+                hadron.applyYaml(
+                        "{kind: Stream, metadata: {namespace: shop, name: " + stream + "}}");
+            }
+            hadron.applyYaml(blocks("docs/guide/pipelines.md", "yaml").getFirst());
             hadron.stage("shop/fulfil", "reserve")
                     .handle(_ -> StageOutcome.done().output("reserved", Event.record(null, "7a")));
             hadron.stage("shop/fulfil", "charge")
@@ -114,44 +88,6 @@ class GuidesTest {
 
             assertThat(price).isEqualTo("49 for seat 7a");
             await().until(() -> screen.contains("order 17"));
-        }
-    }
-
-    @Test
-    void aSampleTask() {
-        Event order = Event.ofType("order.created", "17");
-        StageTask task = StageTask.of(order).input("charge.paid", Event.record(null, "receipt 1"));
-
-        assertThat(task.input("charge.paid").valueText()).isEqualTo("receipt 1");
-    }
-
-    @Test
-    void aRetryAfterADay() {
-        try (LocalHadron hadron = LocalHadron.start().apply(documents)) {
-            hadron.stage("shop/fulfil", "reserve")
-                    .handle(task ->
-                            task.attempt() == 1
-                                    ? StageOutcome.retryLater(Duration.ofHours(24))
-                                    : StageOutcome.done()
-                                            .output("reserved", Event.record(null, "7a")));
-
-            hadron.publish("shop/orders", Event.ofType("order.created", "{}"));
-            assertThat(hadron.outputs("shop/stock")).isEmpty();
-
-            hadron.advance(Duration.ofHours(24));
-            assertThat(hadron.outputs("shop/stock")).hasSize(1);
-        }
-    }
-
-    @Test
-    void aRole() {
-        String roles =
-                "{kind: Role, metadata: {name: checkout}, spec: {allow: [{namespace: shop, publish: [orders]}]}}";
-        try (LocalHadron hadron = LocalHadron.startSecured().apply(documents).applyYaml(roles);
-                HadronClient checkout = hadron.connectAs("checkout")) {
-            checkout.publisher("shop/orders").publish(Event.record(null, "17"));
-            assertThatThrownBy(() -> checkout.reader("shop/payments").open())
-                    .isInstanceOf(HadronException.Unauthorized.class);
         }
     }
 }

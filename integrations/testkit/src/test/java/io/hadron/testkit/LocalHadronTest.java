@@ -88,7 +88,8 @@ class LocalHadronTest extends LocalTest {
                 .satisfies(info ->
                         assertThat(info.stages())
                                 .extracting(PipelineInfo.Stage::name)
-                                .containsExactly("reserve", "charge", "ship"));
+                                .containsExactly(
+                                        "fraud", "approval", "charge", "pick", "ship", "refund"));
     }
 
     @Test

@@ -1,0 +1,239 @@
+package io.hadron.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.client.Event;
+import io.hadron.client.Message;
+import io.hadron.client.StageHandler;
+import io.hadron.client.StageOutcome;
+import io.hadron.client.StageTask;
+import io.hadron.client.admin.InstanceFilter;
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.PipelineAdmin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs the order of the README, and the handlers, patterns and traps of the guide to workflows. */
+@Timeout(120)
+class WorkflowsGuideTest {
+    private static final String EXAMPLE = "../../examples/orders/fulfil.yaml";
+    private static final String GUIDE = "docs/guide/workflows.md";
+    private static final String PIPELINE = "shop/fulfil";
+
+    private final LocalHadron hadron = LocalHadron.start().apply(EXAMPLE);
+    private final PipelineAdmin admin = hadron.admin().pipelines();
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void close() {
+        hadron.close();
+    }
+
+    @Test
+    void theOrderOfTheReadmeIsShippedOrRefunded() throws IOException {
+        for (String page : List.of("README.md", GUIDE)) {
+            assertThat(Files.readString(Path.of(EXAMPLE)))
+                    .startsWith(GuidesTest.blocks(page, "yaml").getFirst() + "---");
+        }
+        startHandlers();
+        order("plain", "tea cup");
+        order("suspect", "gold");
+        order("heavy", "piano");
+        order("withdrawn", "piano stool");
+        assertThat(values("shipments")).containsExactly("[0:tea, 1:cup]");
+
+        publish("order.approved", "suspect");
+        admin.compensate(PIPELINE, instances("withdrawn").getFirst().id());
+        hadron.settle();
+        hadron.advance(Duration.ofHours(1));
+        assertThat(values("shipments")).containsExactly("[0:tea, 1:cup]", "[0:gold]");
+        assertThat(values("refunds")).containsExactly("withdrawn: cancelled", "heavy: ship failed");
+        assertStates("heavy", "COMPENSATED");
+    }
+
+    @Test
+    void anEventBeforeItsInstanceIsNotKeptAndUniqueEndsWithTheInstance() {
+        startHandlers();
+        publish("order.approved", "a");
+        order("a", "gold");
+        order("a", "gold");
+        hadron.advance(Duration.ofDays(2));
+        assertStates("a", "PARKED");
+        assertThat(admin.describe(PIPELINE).instances().unclaimed()).isOne();
+
+        admin.retryParked(PIPELINE, "");
+        publish("order.approved", "a");
+        order("a", "gold");
+        assertStates("a", "DONE", "WAITING");
+    }
+
+    @Test
+    void goingOnAfterATimeLimit() throws IOException {
+        applyPattern(1, "escalate", "charge");
+        order("a", "tea");
+        order("b", "tea");
+        publish("order.approved", "a");
+        hadron.advance(Duration.ofDays(2));
+
+        assertThat(calls).containsExactly("charge a", "escalate b", "charge b");
+        assertStates("b", "COMPENSATED");
+    }
+
+    @Test
+    void approvingOrDeclining() throws IOException {
+        applyPattern(2, "charge");
+        work(
+                "decide",
+                task ->
+                        "order.approved".equals(task.input("answer.event").type())
+                                ? done("accepted", "")
+                                : StageOutcome.done());
+        order("a", "tea");
+        order("b", "tea");
+        publish("order.declined", "a");
+        publish("order.approved", "b");
+
+        assertThat(calls).containsExactly("charge b");
+        assertStates("a", "DONE");
+    }
+
+    @Test
+    void followingUp() throws IOException {
+        applyPattern(3, "ship", "survey");
+        order("a", "tea");
+        hadron.advance(Duration.ofDays(6));
+        assertThat(calls).containsExactly("ship a");
+        hadron.advance(Duration.ofDays(1));
+        assertThat(calls).containsExactly("ship a", "survey a");
+    }
+
+    @Test
+    void undoingEachItem() throws IOException {
+        applyPattern(4, "restock", "refund");
+        work("charge", task -> done("paid", "49").outputs("items", itemsOf(task.root())));
+        work(
+                "pick",
+                task ->
+                        task.index() == 0
+                                ? StageOutcome.reject("sold out")
+                                : done("picked", task.item().valueText()));
+        order("a", "tea cup");
+        order("b", "tea");
+
+        assertThat(calls).containsExactly("restock cup", "refund a", "refund b");
+    }
+
+    private void startHandlers() {
+        hadron.stage("shop/fulfil", "fraud")
+                .handle(task ->
+                        isSuspect(task.root())
+                                ? StageOutcome.done()
+                                        .output("suspect", Event.record(null, "a large total"))
+                                : StageOutcome.done());
+        hadron.stage("shop/fulfil", "charge")
+                .handle(task ->
+                        StageOutcome.done()
+                                .output("paid", charge(task.root(), task.idempotencyKey()))
+                                .outputs("items", itemsOf(task.root())));
+        hadron.stage("shop/fulfil", "pick")
+                .handle(task ->
+                        StageOutcome.done().output("picked", pick(task.item(), task.index())));
+        hadron.stage("shop/fulfil", "ship")
+                .handle(task ->
+                        StageOutcome.done().output("label", ship(task.inputList("pick.picked"))));
+        hadron.stage("shop/fulfil", "refund")
+                .handle(task -> {
+                    StageTask.Cause cause = task.cause().orElseThrow();
+                    String why = cause.cancelled() ? "cancelled" : cause.stage() + " failed";
+                    return StageOutcome.done()
+                            .output("refunded", refund(task.input("charge.paid"), why));
+                });
+    }
+
+    private static boolean isSuspect(Message order) {
+        return order.valueText().equals("gold");
+    }
+
+    private static Event charge(Message order, String idempotencyKey) {
+        return Event.record(order.keyText(), idempotencyKey);
+    }
+
+    private static List<Event> itemsOf(Message order) {
+        return Stream.of(order.valueText().split(" "))
+                .map(item -> Event.record(null, item))
+                .toList();
+    }
+
+    private static Event pick(Message item, int index) {
+        return Event.record(null, index + ":" + item.valueText());
+    }
+
+    private static Event ship(List<Message> picked) {
+        String parcel = picked.stream().map(Message::valueText).toList().toString();
+        if (parcel.contains("piano")) {
+            throw new IllegalStateException("too heavy");
+        }
+        return Event.record(null, parcel);
+    }
+
+    private static Event refund(Message paid, String why) {
+        return Event.record(null, paid.keyText() + ": " + why);
+    }
+
+    /** Replaces the stages by a block of the guide. The named stages only note their calls. */
+    private void applyPattern(int block, String... noted) throws IOException {
+        List<String> blocks = GuidesTest.blocks(GUIDE, "yaml");
+        hadron.applyYaml(
+                blocks.getFirst().replaceFirst("(?s)stages:.*", "stages:\n")
+                        + blocks.get(block).indent(4));
+        for (String stage : noted) {
+            work(
+                    stage,
+                    task -> {
+                        calls.add(
+                                stage
+                                        + " "
+                                        + (task.hasItem()
+                                                ? task.item().valueText()
+                                                : task.root().keyText()));
+                        return StageOutcome.done();
+                    });
+        }
+    }
+
+    private void work(String stage, StageHandler handler) {
+        hadron.stage(PIPELINE, stage).handle(handler);
+    }
+
+    private static StageOutcome.Done done(String output, String value) {
+        return StageOutcome.done().output(output, Event.record(null, value));
+    }
+
+    private void order(String key, String items) {
+        hadron.publish("shop/orders", Event.ofType("order.created", items).key(key));
+    }
+
+    private void publish(String type, String key) {
+        hadron.publish("shop/orders", Event.ofType(type, "{}").key(key));
+    }
+
+    private List<String> values(String stream) {
+        return hadron.outputs("shop/" + stream).stream().map(Message::valueText).toList();
+    }
+
+    private List<InstanceInfo> instances(String key) {
+        return admin.instances(PIPELINE, InstanceFilter.ALL.withKey(key));
+    }
+
+    private void assertStates(String key, String... states) {
+        assertThat(instances(key)).extracting(InstanceInfo::state).containsExactly(states);
+    }
+}
