@@ -39,7 +39,7 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     /**
      * Returns the project's directory, from the launcher. Tests run in the directory of a module.
      */
-    static Path project() {
+    public static Path project() {
         return Path.of(System.getProperty("hadron.home", "../..")).toAbsolutePath().normalize();
     }
 

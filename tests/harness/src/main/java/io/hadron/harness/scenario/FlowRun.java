@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FlowRun {
     static final Duration SOON = Duration.ofSeconds(90);
-    private static final int MAX_PROBLEMS = 10;
+    static final int MAX_PROBLEMS = 10;
 
     final Trial trial;
     final Stage stage;

@@ -81,7 +81,9 @@ public final class Lengths {
                     round("F102", 60, 0),
                     round("F103", 166, 0),
                     round("F104", 35, 10),
-                    round("F105", 75, 0));
+                    round("F105", 75, 0),
+                    round("F106", 36, 0),
+                    round("F107", 90, 180));
 
     private Lengths() {}
 

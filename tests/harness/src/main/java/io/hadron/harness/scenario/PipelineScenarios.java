@@ -68,7 +68,19 @@ final class PipelineScenarios {
                         "topics: a slow subscriber, queue groups and requests; nodes cut apart",
                         "N2; losses are counted",
                         3,
-                        TopicFaults::play));
+                        TopicFaults::play),
+                Scenario.of(
+                        "F106",
+                        "kill -9 of workers and nodes under the order workflow; cancels with compensation",
+                        "W1-W3 W5",
+                        5,
+                        OrderKills::play),
+                Scenario.of(
+                        "F107",
+                        "a million orders wait for their approval; kill -9; approvals behind unread orders",
+                        "W1-W3 W5",
+                        1,
+                        ManyWaits::play));
     }
 
     private static void kills(Trial trial) throws Exception {
@@ -125,7 +137,7 @@ final class PipelineScenarios {
         }
     }
 
-    private static void killAll(Stage stage) throws Exception {
+    static void killAll(Stage stage) throws Exception {
         List<Node> alive = stage.cluster().nodes().stream().filter(Node::isAlive).toList();
         for (Node node : alive) {
             node.pause();

@@ -129,7 +129,7 @@ public final class Trial implements AutoCloseable {
     /** Starts a cluster with a workload. Each node is prepared before its first start. */
     public Stage stage(ClusterOptions cluster, WorkloadSpec spec, Preparation preparation)
             throws Exception {
-        return stage(index -> work.resolve("data-" + (index + 1)), cluster, spec, preparation);
+        return stage(this::dataOf, cluster, spec, preparation);
     }
 
     /** Starts a cluster with a workload, whose nodes have their data in the given directories. */
@@ -144,6 +144,22 @@ public final class Trial implements AutoCloseable {
             WorkloadSpec spec,
             Preparation preparation)
             throws Exception {
+        StartableCluster cluster = start(disks, wanted, preparation);
+        return closing(new Stage(this, cluster, spec)).begin();
+    }
+
+    /** Starts a cluster without a workload. */
+    StartableCluster idleCluster(ClusterOptions wanted, Preparation preparation) throws Exception {
+        return start(this::dataOf, wanted, preparation);
+    }
+
+    private Path dataOf(int index) {
+        return work.resolve("data-" + (index + 1));
+    }
+
+    private StartableCluster start(
+            IntFunction<Path> disks, ClusterOptions wanted, Preparation preparation)
+            throws Exception {
         ClusterOptions all = with(wanted);
         String image = options.image();
         StartableCluster cluster =
@@ -153,7 +169,7 @@ public final class Trial implements AutoCloseable {
                                 : new ContainerCluster(all, image, disks));
         cluster.preparing(preparation);
         cluster.start();
-        return closing(new Stage(this, cluster, spec)).begin();
+        return cluster;
     }
 
     /** Starts one more cluster of processes, in a folder of its own. */

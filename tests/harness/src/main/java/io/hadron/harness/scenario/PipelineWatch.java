@@ -1,0 +1,39 @@
+package io.hadron.harness.scenario;
+
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.PipelineInfo;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for the figures of a pipeline, also over restarts of its nodes. */
+record PipelineWatch(HadronClient client, String pipeline, Duration patience) {
+    PipelineInfo figures() throws InterruptedException {
+        return await("V1: the pipeline does not answer", _ -> true);
+    }
+
+    /** Returns the first figures that meet the condition. Ends the scenario if none do. */
+    PipelineInfo await(String otherwise, Predicate<PipelineInfo> reached)
+            throws InterruptedException {
+        AtomicReference<@Nullable PipelineInfo> last = new AtomicReference<>();
+        boolean met =
+                Stage.await(
+                        patience,
+                        () -> {
+                            try {
+                                PipelineInfo now = client.admin().pipelines().describe(pipeline);
+                                last.set(now);
+                                return now.unanswered().isEmpty() && reached.test(now);
+                            } catch (HadronException e) {
+                                return false; // the node is starting
+                            }
+                        });
+        if (!met) {
+            throw new IllegalStateException(otherwise + ": " + last.get());
+        }
+        return Objects.requireNonNull(last.get());
+    }
+}
