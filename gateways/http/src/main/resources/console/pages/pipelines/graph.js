@@ -122,9 +122,9 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
 
   /** @param {typeof edges[number]} edge */
   function curve({ from, to, path, kind }) {
-    // Most instances pass a conditional stage by, so its own rate decides.
+    // Most instances pass a conditional stage by, so its own rate decides. No rate tells which stage has failed.
     const conditional = kind?.name === 'optional' || stageIn(spec, to)?.onFailure?.length;
-    const flowing = !pipeline.paused && Boolean(rates.get(conditional ? to : from));
+    const flowing = !pipeline.paused && kind?.name !== 'rescue' && Boolean(rates.get(conditional ? to : from));
     const focus = pointed || selected;
     const emphasis = focus && (focus === from || focus === to ? 'near' : 'far');
     return html`
