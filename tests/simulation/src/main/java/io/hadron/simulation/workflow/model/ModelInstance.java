@@ -223,7 +223,11 @@ public final class ModelInstance {
                 witness.reached(Turn.JOIN);
             }
         }
-        String cause = verdicts.cause(stage);
+        // A rerun ends the cancellation, but goes on with the items that it had called.
+        String cause =
+                stage.onFailure().isEmpty()
+                        ? null
+                        : Objects.requireNonNullElse(verdicts.cause(stage), "");
         if (cause != null && cause.isEmpty()) {
             witness.reached(Turn.CANCEL_CALLS_HANDLER);
         }
