@@ -119,17 +119,17 @@ public enum Rule {
      */
     B1_POINT_RESTORES,
     /** The instances and stages of a workflow are in the states that the rules give. */
-    X1_STATES_FOLLOW_RULES,
+    G1_STATES_FOLLOW_RULES,
     /** A task has begun by the rules, and gets their inputs, item and cause. */
-    X2_TRUE_INPUTS,
+    G2_TRUE_INPUTS,
     /** A completion is stored as reported. Each output and dead letter is in its stream once. */
-    X3_OUTPUTS_ONCE,
+    G3_OUTPUTS_ONCE,
     /** No awaited event is lost. No wait expires early, or although its event came in time. */
-    X4_EVENTS_ARRIVE,
+    G4_EVENTS_ARRIVE,
     /** After the faults, every instance of a workflow ends. */
-    X5_ALL_END,
+    G5_ALL_END,
     /** A snapshot with the later records gives the same state as all records. */
-    X6_SNAPSHOT_IS_REPLAY,
+    G6_SNAPSHOT_IS_REPLAY,
     /** Each due time of a schedule has one event, or the next event counts it as skipped. */
     Y1_DUE_TIMES_ONCE
 }

@@ -178,43 +178,43 @@ public enum PlantedBug {
     /** A restore promotes its streams without their progress. */
     RESTORE_WITHOUT_PROGRESS("B1"),
     /** A wait begins although its dependency is absent. */
-    SKIP_NOT_PASSED_ON("X1"),
+    SKIP_NOT_PASSED_ON("G1"),
     /** An output without a stream appears in one. */
-    STREAMLESS_OUTPUT_PUBLISHED("X3"),
+    STREAMLESS_OUTPUT_PUBLISHED("G3"),
     /** A list that was left out is stored as an empty one. */
-    ABSENT_LIST_IS_EMPTY("X3"),
+    ABSENT_LIST_IS_EMPTY("G3"),
     /** A stage does not wait for the items of its predecessor. */
-    JOIN_BEFORE_ITEMS("X1"),
+    JOIN_BEFORE_ITEMS("G1"),
     /** A join gets the results in the order in which the items ended. */
-    RESULTS_IN_ORDER_OF_COMPLETION("X2"),
+    RESULTS_IN_ORDER_OF_COMPLETION("G2"),
     /** A wait misses the events of its other types. */
-    ONLY_FIRST_TYPE_AWAITED("X4"),
+    ONLY_FIRST_TYPE_AWAITED("G4"),
     /** A sleep ends early. */
-    SLEEP_CUT_SHORT("X4"),
+    SLEEP_CUT_SHORT("G4"),
     /** A wait expires while its event lies unread in the input. */
-    LIMIT_BEFORE_INPUT_IS_READ("X4"),
+    LIMIT_BEFORE_INPUT_IS_READ("G4"),
     /** Time limits, and the delays of awaited events, end early. */
-    WAITS_END_EARLY("X4"),
+    WAITS_END_EARLY("G4"),
     /** A pipeline that reads on at {@code maxParallel} also runs the instances beyond it. */
-    WAITS_LIFT_MAX_PARALLEL("X1"),
+    WAITS_LIFT_MAX_PARALLEL("G1"),
     /** Only the first stage in {@code onFailure} calls the handler. */
-    ONLY_FIRST_FAILURE_CALLS("X1"),
+    ONLY_FIRST_FAILURE_CALLS("G1"),
     /** Every cancellation is a plain one. */
-    CANCEL_WITHOUT_COMPENSATION("X1"),
+    CANCEL_WITHOUT_COMPENSATION("G1"),
     /** An event starts an instance although its key has an open one. */
-    UNIQUE_IGNORED("X1"),
+    UNIQUE_IGNORED("G1"),
     /** A retry ignores {@code --latest}. */
-    RETRY_KEEPS_REVISION("X1"),
+    RETRY_KEEPS_REVISION("G1"),
     /** A rerun ignores {@code --latest}. */
-    RERUN_KEEPS_REVISION("X1"),
+    RERUN_KEEPS_REVISION("G1"),
     /** A workflow ignores {@code deadLetter}. */
-    WORKFLOW_PARKS_DEAD_LETTERS("X1"),
+    WORKFLOW_PARKS_DEAD_LETTERS("G1"),
     /** A pipeline that finds instances by key does not run them in order. */
-    WAITS_IGNORE_KEY_ORDER("X1"),
+    WAITS_IGNORE_KEY_ORDER("G1"),
     /** A paused workflow stays paused. */
-    RESUME_IGNORED("X5"),
+    RESUME_IGNORED("G5"),
     /** A machine that comes from a snapshot misses a pause. */
-    SNAPSHOT_MISSES_PAUSE("X6");
+    SNAPSHOT_MISSES_PAUSE("G6");
 
     private final String promises;
 
@@ -250,7 +250,7 @@ public enum PlantedBug {
     }
 
     public boolean needsWorkflows() {
-        return promises.startsWith("X");
+        return promises.startsWith("G");
     }
 
     public boolean needsMirror() {

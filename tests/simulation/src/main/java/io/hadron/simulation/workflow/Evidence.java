@@ -93,7 +93,7 @@ final class Evidence implements Witness {
 
     private void placed(QualifiedName stream, String value) {
         if (!expected.remove(new Placed(stream, value))) {
-            scene.broken(Rule.X3_OUTPUTS_ONCE, stream + " must not get " + value);
+            scene.broken(Rule.G3_OUTPUTS_ONCE, stream + " must not get " + value);
         }
     }
 
@@ -105,7 +105,7 @@ final class Evidence implements Witness {
     void given(TaskId task, TaskInputs inputs) {
         if (!begun.contains(new Given(task, inputs))) {
             scene.broken(
-                    Rule.X2_TRUE_INPUTS,
+                    Rule.G2_TRUE_INPUTS,
                     task
                             + " gets "
                             + inputs
@@ -128,7 +128,7 @@ final class Evidence implements Witness {
                 || events.values().stream().filter(mail -> mail.event().matches()).count()
                         != triggers) {
             scene.broken(
-                    Rule.X1_STATES_FOLLOW_RULES,
+                    Rule.G1_STATES_FOLLOW_RULES,
                     "the pipeline has not read exactly the committed events");
         }
     }
@@ -137,7 +137,7 @@ final class Evidence implements Witness {
     public Mail read(long offset) {
         Mail mail = events.computeIfAbsent(offset, written::get);
         if (mail == null) {
-            throw new BrokenRule(Rule.X4_EVENTS_ARRIVE, "the input has no event at " + offset);
+            throw new BrokenRule(Rule.G4_EVENTS_ARRIVE, "the input has no event at " + offset);
         }
         return mail;
     }
@@ -181,7 +181,7 @@ final class Evidence implements Witness {
     public void completed(TaskId task, Map<String, List<String>> outputs) {
         if (!reported.contains(new Reported(task, outputs))) {
             throw new BrokenRule(
-                    Rule.X3_OUTPUTS_ONCE, "no worker has completed " + task + " with " + outputs);
+                    Rule.G3_OUTPUTS_ONCE, "no worker has completed " + task + " with " + outputs);
         }
     }
 

@@ -150,7 +150,7 @@ final class LogChecker {
                             expected.phase(),
                             expected.states()))) {
                 throw new BrokenRule(
-                        Rule.X1_STATES_FOLLOW_RULES,
+                        Rule.G1_STATES_FOLLOW_RULES,
                         "the machine has " + state + " for " + expected);
             }
         }
@@ -163,7 +163,7 @@ final class LogChecker {
                                 .filter(instance -> instance.phase() == Phase.RUNNING)
                                 .count()) {
             throw new BrokenRule(
-                    Rule.X1_STATES_FOLLOW_RULES,
+                    Rule.G1_STATES_FOLLOW_RULES,
                     counts + " for " + model.started() + " starts and " + open);
         }
     }
@@ -172,11 +172,11 @@ final class LogChecker {
         ByteBuffer snapshot = snapshot(restored);
         restored = PipelineMachine.restore(snapshot.duplicate(), _ -> {});
         if (!snapshot.equals(snapshot(replayed))) {
-            throw new BrokenRule(Rule.X6_SNAPSHOT_IS_REPLAY, "the snapshots differ");
+            throw new BrokenRule(Rule.G6_SNAPSHOT_IS_REPLAY, "the snapshots differ");
         }
         if (!figures(restored).equals(figures(replayed))) {
             throw new BrokenRule(
-                    Rule.X6_SNAPSHOT_IS_REPLAY,
+                    Rule.G6_SNAPSHOT_IS_REPLAY,
                     figures(restored) + " instead of " + figures(replayed));
         }
     }

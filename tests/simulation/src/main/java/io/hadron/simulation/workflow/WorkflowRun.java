@@ -161,7 +161,7 @@ public final class WorkflowRun implements RunPart {
                         .forEach(mail ->
                                 left.add(
                                         new Violation(
-                                                Rule.X4_EVENTS_ARRIVE,
+                                                Rule.G4_EVENTS_ARRIVE,
                                                 "instance "
                                                         + instance.offset()
                                                         + " does not get "
@@ -170,11 +170,11 @@ public final class WorkflowRun implements RunPart {
         }
         evidence.unplaced()
                 .forEach(output ->
-                        left.add(new Violation(Rule.X3_OUTPUTS_ONCE, "missing: " + output)));
+                        left.add(new Violation(Rule.G3_OUTPUTS_ONCE, "missing: " + output)));
         if (scene.hasIntents() || !isDone(checker.view()) || !isDone(leaderView())) {
             left.add(
                     new Violation(
-                            Rule.X5_ALL_END,
+                            Rule.G5_ALL_END,
                             "the input is not read, or instances are open: "
                                     + model.open().stream().map(ModelInstance::offset).toList()));
         }

@@ -67,7 +67,7 @@ record ModelOrders(ModelInstance instance) {
                         index >= 0
                                 && shape(instance.stage(name))
                                         .equals(shape(newer.stages().get(index))),
-                        Rule.X1_STATES_FOLLOW_RULES,
+                        Rule.G1_STATES_FOLLOW_RULES,
                         name + " differs in revision " + revision);
             }
         }

@@ -24,7 +24,7 @@ record ModelTask(ModelInstance instance, StageSpec stage, int index) {
         ModelStage.Item item = item(StageState.RUNNING);
         instance.require(
                 item.attempts < stage.maxAttempts(),
-                Rule.X1_STATES_FOLLOW_RULES,
+                Rule.G1_STATES_FOLLOW_RULES,
                 "too many attempts");
         item.state = instance.isCancelled(stage.name()) ? StageState.STOPPED : StageState.READY;
     }
@@ -49,7 +49,7 @@ record ModelTask(ModelInstance instance, StageSpec stage, int index) {
         for (StageSpec.Output output : owners.mapToObj(stage.outputs()::get).toList()) {
             instance.require(
                     values.hasNext(),
-                    Rule.X3_OUTPUTS_ONCE,
+                    Rule.G3_OUTPUTS_ONCE,
                     "an output is stored twice, or without its bytes");
             String value = values.next();
             outputs.computeIfAbsent(output.name(), _ -> new ArrayList<>()).add(value);
@@ -71,7 +71,7 @@ record ModelTask(ModelInstance instance, StageSpec stage, int index) {
                 || index >= begun.items.size()
                 || begun.items.get(index).state != expected) {
             throw new BrokenRule(
-                    Rule.X1_STATES_FOLLOW_RULES,
+                    Rule.G1_STATES_FOLLOW_RULES,
                     "task %d of %s is not %s: %s"
                             .formatted(index, stage.name(), expected, instance));
         }

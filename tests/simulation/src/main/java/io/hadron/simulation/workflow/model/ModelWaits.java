@@ -149,7 +149,7 @@ public final class ModelWaits {
                 });
         instance.require(
                 in(StageState.WAITING).size() < waits.size(),
-                Rule.X4_EVENTS_ARRIVE,
+                Rule.G4_EVENTS_ARRIVE,
                 "no wait ends by " + wallMs);
     }
 
@@ -160,7 +160,7 @@ public final class ModelWaits {
             instance.require(
                     mail.event().dueMs() > wait.limitMs
                             || !instance.witness.cameBefore(mail, wait.limitMs),
-                    Rule.X4_EVENTS_ARRIVE,
+                    Rule.G4_EVENTS_ARRIVE,
                     stage.name() + " expires in spite of " + mail);
         }
         if (stage.awaitsEvent()) {
@@ -186,7 +186,7 @@ public final class ModelWaits {
         for (Mail older : owed(stage)) {
             instance.require(
                     older.offset() > mail.offset() || older.event().dueMs() > wallMs,
-                    Rule.X4_EVENTS_ARRIVE,
+                    Rule.G4_EVENTS_ARRIVE,
                     stage.name() + " has missed " + older);
         }
         if (kept.dueMs > 0) {

@@ -137,7 +137,7 @@ public final class WorkflowModel {
     private ModelInstance instance(long offset) {
         ModelInstance instance = line.all.get(offset);
         if (instance == null) {
-            throw new BrokenRule(Rule.X1_STATES_FOLLOW_RULES, "there is no instance " + offset);
+            throw new BrokenRule(Rule.G1_STATES_FOLLOW_RULES, "there is no instance " + offset);
         }
         line.touched.add(instance);
         return instance;
@@ -174,7 +174,7 @@ public final class WorkflowModel {
                 .map(Mail::offset)
                 .toList()
                 .equals(entry.events().stream().map(InputEvent::offset).toList())) {
-            throw new BrokenRule(Rule.X1_STATES_FOLLOW_RULES, entry + " must start " + roots);
+            throw new BrokenRule(Rule.G1_STATES_FOLLOW_RULES, entry + " must start " + roots);
         }
         for (int i = 0; i < roots.size(); i++) {
             start(roots.get(i), entry.events().get(i).dueMs() > 0);
@@ -187,7 +187,7 @@ public final class WorkflowModel {
             return;
         }
         ModelInstance instance = new ModelInstance(root, revision, witness);
-        instance.require(!paused, Rule.X1_STATES_FOLLOW_RULES, "a start in a pause");
+        instance.require(!paused, Rule.G1_STATES_FOLLOW_RULES, "a start in a pause");
         line.all.put(root.offset(), instance);
         started++;
         if (!delayed) {
@@ -247,7 +247,7 @@ public final class WorkflowModel {
 
     private void requireCome(long wallMs) {
         if (!witness.hasCome(wallMs)) {
-            throw new BrokenRule(Rule.X4_EVENTS_ARRIVE, "no clock has reached " + wallMs);
+            throw new BrokenRule(Rule.G4_EVENTS_ARRIVE, "no clock has reached " + wallMs);
         }
     }
 
@@ -271,7 +271,7 @@ public final class WorkflowModel {
             case RERUN, RERUN_LATEST -> {
                 instance.require(
                         !isDuplicate(instance.key()),
-                        Rule.X1_STATES_FOLLOW_RULES,
+                        Rule.G1_STATES_FOLLOW_RULES,
                         "a rerun beside an open instance");
                 orders.rerun(stage);
                 if (entry.order() == Order.RERUN_LATEST && instance.revision != revision) {
