@@ -4,6 +4,7 @@ import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.PipelineEntry;
 import io.hadron.core.pipeline.PipelineInput;
@@ -13,7 +14,6 @@ import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskShape;
-import io.hadron.simulation.controller.WorkflowPlan;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +24,8 @@ import java.util.List;
  * on which its right rules have the same effect. The model keeps the true revision.
  */
 public final class WorkflowSabotage {
+    private static final QualifiedName STRAY_STREAM = QualifiedName.parse("simulated/results");
+
     private WorkflowSabotage() {}
 
     /** Returns the revision that the machine gets. */
@@ -69,7 +71,7 @@ public final class WorkflowSabotage {
                                     ? output
                                     : new StageSpec.Output(
                                             output.name(),
-                                            WorkflowPlan.RESULTS,
+                                            STRAY_STREAM,
                                             output.optional(),
                                             output.many()));
             case JOIN_BEFORE_ITEMS ->
