@@ -41,10 +41,13 @@ record FlowStep(Pipeline pipeline, Instance instance, long atMs) {
     private boolean parkUnhandled(Outlook outlook) {
         boolean changed = false;
         for (StageRun run : instance.runs) {
-            if (run != null && outlook.isUnhandled(run.stage)) {
+            if (run != null && outlook.isUnhandled(run.stage) && !instance.phase.isEnded()) {
                 changed = true;
                 for (StageRun task : run.tasks()) {
-                    if (task.state == State.FAILED && !instance.phase.isEnded()) {
+                    if (task.state == State.FAILED && instance.phase.isEnded()) {
+                        // One dead letter stands for all items, so a rerun tries them all again.
+                        task.state = State.PENDING;
+                    } else if (task.state == State.FAILED) {
                         pipeline.setbacks.unhandled(
                                 task, atMs, instance.reason(task.stage, OptionalInt.of(task.item)));
                     }

@@ -26,6 +26,12 @@ class WorkflowSimulationTest {
     }
 
     @Test
+    void aRerunAfterADeadLetterTriesAllFailedItems() {
+        assertThat(Simulation.run(SimulationOptions.seed(7610).withWorkflows()).problems())
+                .isEmpty();
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 1; seed <= 5; seed++) {
             var options = SimulationOptions.seed(seed).withWorkflows();
