@@ -9,10 +9,11 @@ import io.hadron.core.model.StartPosition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Reads the spec of a Pipeline. The planner checks that the stages fit together. */
 final class PipelineFields {
-    private static final Set<String> UNIQUE = Set.of("key");
+    private static final Set<String> UNIQUE = new TreeSet<>(List.of("key", "none"));
 
     private PipelineFields() {}
 
@@ -26,6 +27,7 @@ final class PipelineFields {
         List<String> triggers = spec.values("triggers", StageFields::pattern);
         boolean unique =
                 spec.word("unique", word -> Optional.of(word).filter(UNIQUE::contains), UNIQUE)
+                        .filter("key"::equals)
                         .isPresent();
         int maxParallel =
                 spec.integer("maxParallel", 1, PipelineSpec.MAX_PARALLEL)

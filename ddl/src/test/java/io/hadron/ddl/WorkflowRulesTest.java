@@ -52,6 +52,14 @@ class WorkflowRulesTest {
                 .contains(reason);
     }
 
+    @Test
+    void uniqueNoneMakesNoWorkflow() {
+        // Only a workflow is refused for a repeated name.
+        String document = document("go", "a / b; after: [a, a]") + "\n  unique: ";
+        assertThat(problems(document + "none")).isEmpty();
+        assertThat(problems(document + "key")).hasSize(1);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
