@@ -93,11 +93,20 @@ abstract class InstancesCommand extends CliCommand {
 
     @Command(name = "find", description = "Find the instances of a key in all pipelines.")
     static final class Find extends InstancesCommand {
-        @Parameters(paramLabel = "KEY", description = "The key of their events.")
-        private String key = "";
+        @Parameters(arity = "0..1", paramLabel = "KEY", description = "The key of their events.")
+        private @Nullable String argument;
+
+        @Option(names = "--key", paramLabel = "KEY", description = "The same, as an option.")
+        private @Nullable String option;
 
         @Override
         protected int run(Session session) {
+            String key = argument == null ? option : argument;
+            if (key == null || (argument != null && option != null)) {
+                throw OperationFailure.usage(
+                        "name one key",
+                        "hadron pipeline find KEY, or hadron pipeline instances PIPELINE --key KEY");
+            }
             return find(session, key);
         }
     }
