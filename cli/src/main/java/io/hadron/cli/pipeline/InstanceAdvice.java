@@ -4,19 +4,33 @@ import io.hadron.cli.output.Table;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.pipeline.Stages;
+import io.hadron.proto.batch.KeyHash;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The lines below a timeline: what holds the instance up, and the commands that move it on.
  *
  * @param figures of the pipeline; null = unknown
+ * @param partitions of the input; 0 = unknown
  */
-record InstanceAdvice(String pipeline, InstanceInfo info, @Nullable PipelineInfo figures) {
+record InstanceAdvice(
+        String pipeline, InstanceInfo info, @Nullable PipelineInfo figures, int partitions) {
     /** Nodes cut a key after this many bytes. */
     private static final int KEY_BYTES = 256;
+
+    private static final String PARTITIONER =
+            "Clients built on librdkafka need partitioner=murmur2_random.";
+
+    static boolean awaitsEvent(InstanceInfo info) {
+        return info.stages().stream()
+                .anyMatch(stage ->
+                        !stage.awaits().isEmpty()
+                                && Set.of("WAITING", "PARKED").contains(stage.state()));
+    }
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
@@ -30,6 +44,18 @@ record InstanceAdvice(String pipeline, InstanceInfo info, @Nullable PipelineInfo
             if (!stage.awaits().isEmpty() && stage.state().equals("WAITING")) {
                 lines.add("To end " + stage.name() + ": " + publish(stage));
             }
+        }
+        if (awaitsEvent(info)
+                && partitions > 1
+                && info.event().key() != null
+                && !isMisplaced()
+                && figures != null
+                && figures.instances().unclaimed() > 0) {
+            lines.add(
+                    "If the event was sent already, it must lie behind "
+                            + info.id()
+                            + " in the same partition. "
+                            + PARTITIONER);
         }
         if (!Stages.parked(info).isEmpty()) {
             addForParked(lines);
@@ -79,7 +105,27 @@ record InstanceAdvice(String pipeline, InstanceInfo info, @Nullable PipelineInfo
         return "hadron pipeline " + verb + " " + pipeline + " " + info.id();
     }
 
+    /** Tells whether another partitioner has placed the instance's event. */
+    private boolean isMisplaced() {
+        String key = info.event().key();
+        return partitions > 1
+                && key != null
+                && isWholeText(key)
+                && KeyHash.partition(key.getBytes(StandardCharsets.UTF_8), partitions)
+                        != partition();
+    }
+
+    private int partition() {
+        return Integer.parseInt(info.id().substring(0, info.id().indexOf('/')));
+    }
+
     private String publish(InstanceInfo.Stage stage) {
+        if (isMisplaced()) {
+            return "publish to partition "
+                    + partition()
+                    + ", as the publisher of the first event did. Hadron's clients and HTTP send this key to another partition. "
+                    + PARTITIONER;
+        }
         // The choice among types is a decision, such as between approved and rejected.
         String type = stage.awaits().getFirst();
         boolean one = stage.awaits().size() == 1 && !type.contains("*") && !type.contains(">");
@@ -90,11 +136,14 @@ record InstanceAdvice(String pipeline, InstanceInfo info, @Nullable PipelineInfo
                 + option("--key", info.event().key(), "KEY");
     }
 
+    private static boolean isWholeText(String value) {
+        return value.getBytes(StandardCharsets.UTF_8).length < KEY_BYTES
+                && value.matches("[^\\p{C}\\x{FFFD}]*");
+    }
+
     /** Quotes a value for the shell. A hidden, cut or unprintable value becomes the placeholder. */
     private static String option(String name, @Nullable String value, String placeholder) {
-        if (value == null
-                || value.getBytes(StandardCharsets.UTF_8).length >= KEY_BYTES
-                || !value.matches("[^\\p{C}\\x{FFFD}]*")) {
+        if (value == null || !isWholeText(value)) {
             return " " + name + " " + placeholder;
         }
         return " "

@@ -100,7 +100,16 @@ public final class PipelineCommand {
                 PipelineAdmin admin = session.admin().pipelines();
                 InstanceInfo info = admin.instance(name, id);
                 PipelineInfo figures = info.ended() == null ? admin.describe(name) : null;
-                session.output().print(Timeline.text(name, info, figures));
+                // A caller who sees the key may consume the input, and so may read its metadata.
+                int partitions =
+                        figures != null
+                                        && info.event().key() != null
+                                        && InstanceAdvice.awaitsEvent(info)
+                                ? session.admin().metadata(List.of(figures.input())).stream()
+                                        .mapToInt(input -> input.partitions().size())
+                                        .sum()
+                                : 0;
+                session.output().print(Timeline.text(name, info, figures, partitions));
             } else {
                 session.output()
                         .object(PipelineOperations.instance(session, name, id), Objects::toString);

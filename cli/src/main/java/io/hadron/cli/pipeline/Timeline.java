@@ -57,10 +57,18 @@ public final class Timeline {
      *     unknown
      */
     public static String text(String pipeline, InstanceInfo info, @Nullable PipelineInfo figures) {
-        return new Timeline(pipeline, info, figures).write();
+        return text(pipeline, info, figures, 0);
     }
 
-    private String write() {
+    /**
+     * @param partitions of the input; 0 = unknown
+     */
+    static String text(
+            String pipeline, InstanceInfo info, @Nullable PipelineInfo figures, int partitions) {
+        return new Timeline(pipeline, info, figures).write(partitions);
+    }
+
+    private String write(int partitions) {
         boolean parked = !Stages.parked(info).isEmpty();
         out.append(Table.oneLine(head(parked))).append('\n');
         line(info.started(), "", "started");
@@ -87,7 +95,7 @@ public final class Timeline {
         }
         waits();
         untold.forEach(this::present);
-        new InstanceAdvice(pipeline, info, figures)
+        new InstanceAdvice(pipeline, info, figures, partitions)
                 .lines()
                 .forEach(advice -> out.append(advice).append('\n'));
         return out.toString();

@@ -68,6 +68,18 @@ class TimelineTest {
     }
 
     @Test
+    void adviceKnowsThatPartitionersDiffer() {
+        // Of five partitions, murmur2 gives 0 to o20, and 3 to rd1.
+        for (String state : List.of("WAITING", "PARKED")) {
+            assertThat(text(5, "rd1", List.of(approval(state, "yes"))))
+                    .contains("publish to partition 0")
+                    .doesNotContain("hadron pub");
+            assertThat(text(5, "o20", List.of(approval(state, "yes"))))
+                    .contains("--key o20", "behind 0/1 in the same partition");
+        }
+    }
+
+    @Test
     void aParkedWaitIsRetriedUnlessItHasNoKey() {
         List<Stage> parked = List.of(approval("PARKED", "yes"));
         assertThat(text("k", parked, step("FAILED", "approval", 0, "late", null)))
@@ -146,6 +158,11 @@ class TimelineTest {
 
     /** Returns the timeline without its times and its padding. */
     private static String text(@Nullable String key, List<Stage> stages, Step... steps) {
+        return text(1, key, stages, steps);
+    }
+
+    private static String text(
+            int partitions, @Nullable String key, List<Stage> stages, Step... steps) {
         var info =
                 new InstanceInfo(
                         "0/1",
@@ -160,7 +177,7 @@ class TimelineTest {
                         stages,
                         List.of(steps),
                         NOW);
-        return Timeline.text("shop/p", info, FIGURES)
+        return Timeline.text("shop/p", info, FIGURES, partitions)
                 .replaceAll("(?m)^[0-9:. ]+", "")
                 .replaceAll(" +", " ");
     }
