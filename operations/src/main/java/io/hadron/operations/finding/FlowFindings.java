@@ -160,11 +160,8 @@ final class FlowFindings {
         String object = "Pipeline/" + pipeline.name();
         String subject = "The stage " + stage.name() + " of " + pipeline.name() + " has ";
         if (stage.parked() > 0) {
-            // An each stage counts its items.
-            String unit =
-                    stage.parked() > pipeline.instances().parked()
-                            ? "parked item"
-                            : "parked instance";
+            // An each stage has several tasks for one instance.
+            String unit = stage.isWait() ? "parked instance" : "parked task";
             found.add(
                     Kind.PARKED_STAGE
                             .at(object, subject + counted(stage.parked(), unit) + ".")
