@@ -24,6 +24,11 @@ final class Compensation {
         if (at.isEmpty()) {
             return "stays open until its onFailure stages have run.";
         }
+        if (info.state().equals("WAITING")) {
+            return "still waits at "
+                    + at
+                    + ", which belongs to its compensation. To end it at once, cancel without --compensate.";
+        }
         return Stages.parked(info).isEmpty()
                 ? "stays open to compensate with " + at + "."
                 : "is parked at "

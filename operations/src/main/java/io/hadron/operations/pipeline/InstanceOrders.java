@@ -50,8 +50,23 @@ public record InstanceOrders(Call call, String name) {
         if (!(latest
                 ? advised(() -> admin().retryLatest(name, id), UNFIT_RETRY)
                 : admin().retry(name, id))) {
-            throw OperationFailure.failed(name + " " + id + " is not parked", show(id));
+            throw OperationFailure.failed(
+                    name + " " + id + " is not parked", insteadOfRetry(id, latest));
         }
+    }
+
+    private String insteadOfRetry(String id, boolean latest) {
+        InstanceInfo info = admin().instance(name, id);
+        if (info.ended() != null) {
+            return "It has ended as "
+                    + info.state()
+                    + ", so only a rerun repeats its stages. See "
+                    + show(id);
+        }
+        return latest
+                ? "To move it to the newest revision, cancel it, then rerun it with --latest from its open stage. See "
+                        + show(id)
+                : show(id);
     }
 
     private Retried retryLatest(InstanceChoice.ParkedFor chosen) {
@@ -194,7 +209,11 @@ public record InstanceOrders(Call call, String name) {
     private Report<ObjectNode> parked(String verb, long changed) {
         if (changed == 0 && admin().describe(name).instances().parked() > 0) {
             call.say(
-                    "The parked instances are at other stages, or can only be cancelled: hadron pipeline instances "
+                    "The parked instances are at other stages, or "
+                            + (verb.equals("retried")
+                                    ? "can only be cancelled"
+                                    : "are compensating already")
+                            + ": hadron pipeline instances "
                             + name
                             + " --parked");
         }

@@ -82,7 +82,19 @@ public final class PipelineOperations {
     public static Report<List<ObjectNode>> find(
             Call call, String namespace, InstanceFilter filter, @Nullable String reason) {
         int limit = limit(filter);
-        FoundInstances found = call.admin().pipelines().find(namespace, filter);
+        // Nodes do not filter by reason, so a small limit would hide matches.
+        int searched = reason == null ? limit : Math.max(limit, InstanceFilter.ALL.limit());
+        FoundInstances found =
+                call.admin()
+                        .pipelines()
+                        .find(
+                                namespace,
+                                new InstanceFilter(
+                                        filter.parked(),
+                                        filter.open(),
+                                        filter.stage(),
+                                        filter.key(),
+                                        searched));
         List<ObjectNode> rows =
                 found.matches().stream()
                         .filter(match ->
@@ -91,14 +103,19 @@ public final class PipelineOperations {
                                                 match.instance(), filter.stage(), reason))
                         .map(match -> InstanceJson.row(match.pipeline(), match.instance()))
                         .toList();
-        return cut(rows, found.more(), limit)
+        return cut(
+                        rows.stream().limit(limit).toList(),
+                        found.more() || rows.size() > limit,
+                        rows.size() > limit ? limit : searched)
                 .withNoteIf(
                         !found.forbidden().isEmpty(),
                         "warning: not searched, because you may not consume their input: "
                                 + String.join(", ", found.forbidden().keySet()))
                 .withNoteIf(
                         rows.isEmpty() && found.isComplete(),
-                        "No instance matches. An event that is not read yet has none, and ended ones are kept only up to the pipeline's history.");
+                        "No instance matches"
+                                + (namespace.isEmpty() ? "" : " in the namespace " + namespace)
+                                + ". An event that is not read yet has none, and ended ones are kept only up to the pipeline's history.");
     }
 
     private static int limit(InstanceFilter filter) {

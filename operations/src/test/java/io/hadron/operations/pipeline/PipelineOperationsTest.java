@@ -3,6 +3,8 @@ package io.hadron.operations.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.Event;
+import io.hadron.client.StageOutcome;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
@@ -49,6 +51,37 @@ class PipelineOperationsTest {
         assertThat(report.shortfall()).isEqualTo(FailureKind.NOT_FOUND);
         assertThat(PipelineOperations.instance(call, SHIP, first).path("state").asText())
                 .isEqualTo("CANCELLED");
+    }
+
+    @Test
+    void aLimitDoesNotHideAnOlderReason() {
+        call.client()
+                .stage(SHIP, "pack")
+                .handle(task -> StageOutcome.reject(task.root().valueText()));
+        for (String reason : List.of("old", "new")) {
+            call.client().publish(LocalCall.ORDERS, Event.record("k", reason));
+        }
+        var report =
+                PipelineOperations.find(
+                        call, "", new InstanceFilter(false, false, "", "k", 1), "old");
+        assertThat(report.json()).hasSize(1);
+        assertThat(report.notes()).isEmpty();
+    }
+
+    @Test
+    void aRefusedRetryTellsWhatWorks() {
+        var orders = new InstanceOrders(call, SHIP);
+        var choice = new InstanceChoice.Named(List.of(first));
+        assertThatThrownBy(() -> orders.retry(choice, true))
+                .extracting("advice")
+                .asString()
+                .contains("cancel it, then rerun");
+        orders.cancel(choice, false);
+        assertThatThrownBy(() -> orders.retry(choice, true))
+                .extracting("advice")
+                .asString()
+                .contains("only a rerun");
+        assertThat(orders.rerun(first, "pack", true).path("id").asText()).endsWith("#2");
     }
 
     @Test
