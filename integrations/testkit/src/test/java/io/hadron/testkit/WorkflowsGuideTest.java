@@ -131,6 +131,66 @@ class WorkflowsGuideTest {
         assertThat(calls).containsExactly("restock cup", "refund a", "refund b");
     }
 
+    @Test
+    void reminding() throws IOException {
+        applyPattern(5, "charge");
+        work(
+                "remind",
+                task ->
+                        task.cause().orElseThrow().cancelled()
+                                ? StageOutcome.done()
+                                : done("sent", ""));
+        List<String> keys = List.of("prompt", "late", "withdrawn", "withdrawn late");
+        keys.forEach(key -> order(key, "tea"));
+        publish("order.approved", "prompt");
+        admin.compensate(PIPELINE, instances("withdrawn").getFirst().id());
+        hadron.advance(Duration.ofDays(2));
+        assertStates("withdrawn", "CANCELLED");
+        admin.compensate(PIPELINE, instances("withdrawn late").getFirst().id());
+        keys.forEach(key -> publish("order.approved", key));
+
+        assertThat(calls).containsExactly("charge prompt", "charge late");
+    }
+
+    @Test
+    void twoApprovers() throws IOException {
+        applyPattern(6, "charge");
+        order("a", "tea");
+        publish("finance.approved", "a");
+        publish("finance.approved", "a");
+        assertThat(calls).isEmpty();
+        publish("sales.approved", "a");
+        assertThat(calls).containsExactly("charge a");
+    }
+
+    @Test
+    void undoingParallelSteps() throws IOException {
+        applyPattern(7, "unflight", "unhotel");
+        work("hotel", task -> StageOutcome.reject("full"));
+        order("a", "tea");
+        work("flight", task -> done("booked", ""));
+        hadron.settle();
+
+        assertThat(calls).containsExactly("unflight a");
+        assertStates("a", "COMPENSATED");
+    }
+
+    @Test
+    void aWaitingOrderIsRevisedAndOutlivesATrim() throws IOException {
+        startHandlers();
+        order("a", "gold");
+        String id = instances("a").getFirst().id();
+        String[] place = id.split("/");
+        hadron.admin()
+                .trim("shop/orders", Integer.parseInt(place[0]), Long.parseLong(place[1]) + 1);
+        hadron.applyYaml(Files.readString(Path.of(EXAMPLE)).replace("order.approved", "order.ok"));
+        admin.cancel(PIPELINE, id);
+        admin.rerunLatest(PIPELINE, id, "approval");
+        publish("order.ok", "a");
+
+        assertThat(values("shipments")).containsExactly("[0:gold]");
+    }
+
     private void startHandlers() {
         hadron.stage("shop/fulfil", "fraud")
                 .handle(task ->
