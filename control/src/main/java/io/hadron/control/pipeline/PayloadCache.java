@@ -59,6 +59,7 @@ final class PayloadCache {
     void put(long offset, ByteBuffer record) {
         int size = record.remaining();
         if (closed
+                || !fits(size)
                 || records.containsKey(offset)
                 || !PipelineRecords.payloads(record).hasRemaining()) {
             return;
@@ -76,6 +77,14 @@ final class PayloadCache {
         reader.heap().add(Use.CACHE, size);
         used = true;
         sweepLater();
+    }
+
+    private boolean fits(int size) {
+        return size <= Math.min(MOST_BYTES, log.sizes().heapBytes() / HEAP_SHARE);
+    }
+
+    private static ByteBuffer copy(ByteBuffer bytes) {
+        return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
     private void evict() {
@@ -187,11 +196,13 @@ final class PayloadCache {
                     batch.control() ? null : BatchRecords.open(BatchRecords.view(batch));
             ByteBuffer value = inBatch != null && inBatch.next() ? inBatch.record().value() : null;
             if (value != null && PipelineRecords.isOne(value)) {
-                ByteBuffer record = ByteBuffer.allocate(value.remaining()).put(value).flip();
-                put(batch.baseOffset(), record);
+                if (fits(value.remaining())) {
+                    put(batch.baseOffset(), copy(value));
+                }
                 for (int i = next; i < found.length; i++) {
                     if (blobs.get(i).logOffset() == batch.baseOffset()) {
-                        found[i] = blobs.get(i).in(record);
+                        // A slice would keep its whole record, and a join reads 1,000 records.
+                        found[i] = copy(blobs.get(i).in(value));
                     }
                 }
             }
