@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -13,6 +14,7 @@ final class KeyIndex {
     private final TreeSet<Instance> open =
             new TreeSet<>(
                     Comparator.<Instance>comparingLong(instance -> instance.keyHash)
+                            .thenComparingInt(KeyIndex::wants)
                             .thenComparing(Instance.BY_OFFSET));
     private boolean kept;
 
@@ -40,27 +42,54 @@ final class KeyIndex {
         }
     }
 
-    /** Returns the oldest instances of a key that pass a test. */
-    List<Instance> find(long keyHash, long keyCheck, int most, Predicate<Instance> test) {
-        if (open.isEmpty()) {
-            return List.of();
+    /** Changes {@link Flow#wants}, which is part of the order. */
+    void want(Instance instance, char wants) {
+        if (wants != wants(instance)) {
+            boolean listed = kept && open.remove(instance);
+            instance.flow().wants = wants;
+            if (listed) {
+                open.add(instance);
+            }
         }
+    }
+
+    private static int wants(Instance instance) {
+        return instance.flow == null ? 0 : instance.flow.wants;
+    }
+
+    /**
+     * Returns instances of a key that pass two tests. A key may have many instances, so those that
+     * fail the test of {@link Flow#wants} are not visited.
+     */
+    List<Instance> find(
+            long keyHash, long keyCheck, IntPredicate wanting, int most, Predicate<Instance> test) {
         List<Instance> found = new ArrayList<>(1);
-        Instance any = open.first();
-        for (Instance instance : open.tailSet(new Instance(-1, any.graph, keyHash, any.root))) {
-            if (instance.keyHash != keyHash || found.size() == most) {
-                break;
+        Instance next = open.isEmpty() ? null : open.higher(probe(keyHash, 0, -1));
+        while (next != null && next.keyHash == keyHash) {
+            if (!wanting.test(wants(next))) {
+                next = open.higher(probe(keyHash, wants(next), Long.MAX_VALUE));
+                continue;
             }
             // An instance of an earlier revision may have only the hash.
-            long own = instance.flow == null ? 0 : instance.flow.keyCheck;
-            if ((own == keyCheck || own == 0 || keyCheck == 0) && test.test(instance)) {
-                found.add(instance);
+            long own = next.flow == null ? 0 : next.flow.keyCheck;
+            if ((own == keyCheck || own == 0 || keyCheck == 0) && test.test(next)) {
+                found.add(next);
             }
+            next = found.size() == most ? null : open.higher(next);
         }
+        found.sort(Instance.BY_OFFSET);
         return found;
     }
 
+    private Instance probe(long keyHash, int wants, long offset) {
+        Instance any = open.first();
+        Instance probe = new Instance(offset, any.graph, keyHash, any.root);
+        probe.flow = new Flow(0);
+        probe.flow.wants = (char) wants;
+        return probe;
+    }
+
     boolean isOpen(long keyHash, long keyCheck) {
-        return !find(keyHash, keyCheck, 1, _ -> true).isEmpty();
+        return !find(keyHash, keyCheck, _ -> true, 1, _ -> true).isEmpty();
     }
 }

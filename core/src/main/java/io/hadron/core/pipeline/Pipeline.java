@@ -49,7 +49,7 @@ final class Pipeline {
     NavigableMap<Long, Long> keyIds = Collections.emptyNavigableMap();
 
     final KeyIndex keys = new KeyIndex();
-    final Resting resting = new Resting(instances);
+    final Resting resting = new Resting(instances, keys);
     final Waits waits;
     final Setbacks setbacks;
     final PayloadTable payloads;

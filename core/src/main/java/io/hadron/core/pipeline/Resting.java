@@ -23,9 +23,11 @@ final class Resting {
                             .thenComparing(Instance.BY_OFFSET));
 
     private final InstanceTable instances;
+    private final KeyIndex keys;
     private final TreeSet<Instance> opened = new TreeSet<>(Instance.BY_OFFSET);
 
-    Resting(InstanceTable instances) {
+    Resting(InstanceTable instances, KeyIndex keys) {
+        this.keys = keys;
         this.instances = instances;
     }
 
@@ -63,7 +65,7 @@ final class Resting {
             }
         }
         boolean ended = instance.phase.isEnded();
-        flow.wants = (char) (ended ? 0 : wants(instance));
+        keys.want(instance, (char) (ended ? 0 : wants(instance)));
         int bytes =
                 INSTANCE_BYTES
                         + MAIL_BYTES * flow.mail().size()

@@ -45,8 +45,22 @@ final class Waits {
     /** Returns the instances that take an event, oldest first. */
     List<Instance> receivers(Received entry, int most) {
         InputEvent event = entry.event();
+        int waits = waitsFor(entry.type());
         return pipeline.keys.find(
-                event.keyHash(), event.keyCheck(), most, instance -> takes(instance, entry));
+                event.keyHash(),
+                event.keyCheck(),
+                wants -> (wants & waits) != 0,
+                most,
+                instance -> takes(instance, entry));
+    }
+
+    /** Returns the set of the waits for a type, over all revisions. */
+    int waitsFor(String type) {
+        int waits = 0;
+        for (Graph graph : pipeline.graphs.values()) {
+            waits |= graph.flow.waitsFor(type);
+        }
+        return waits;
     }
 
     private static boolean takes(Instance instance, Received entry) {

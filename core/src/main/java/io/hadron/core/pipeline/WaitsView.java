@@ -15,12 +15,7 @@ public final class WaitsView {
 
     /** Tells whether a revision that is in use waits for a type. */
     public boolean awaits(String type) {
-        for (Graph graph : pipeline.graphs.values()) {
-            if (graph.flow.waitsFor(type) != 0) {
-                return true;
-            }
-        }
-        return false;
+        return pipeline.waits.waitsFor(type) != 0;
     }
 
     /**
