@@ -75,8 +75,14 @@ record InstanceOrder(
                         .limit(ORDERS_PER_REQUEST)
                         .map(InstanceView::offset)
                         .toList();
+        long listBytes = 0;
         for (long offset : parked) {
+            if (listBytes > PipelineOperations.LIST_BYTES_PER_REQUEST) {
+                response.setNext(offset);
+                return;
+            }
             InstanceView instance = view.instance(offset);
+            listBytes += instance == null ? 0 : instance.listBytes();
             if (instance != null
                     && (stage.isEmpty() || instance.isAt(stage, true))
                     && !isRepeated(order, instance)

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * comes when the state that it tells is committed. Shard thread only.
  */
 public final class PipelineOperations {
+    /** A request unpacks instances with about 50,000 items at most. */
+    static final long LIST_BYTES_PER_REQUEST = 8 << 20;
+
     private static final int MOST_ROWS = 200;
     private static final int SCANNED_PER_REQUEST = 10_000;
 
@@ -154,6 +157,7 @@ public final class PipelineOperations {
                 request.hasKey() ? Events.hash(request.getKey().toByteArray()) : InputEvent.NO_KEY;
         List<InstanceView> found = new ArrayList<>();
         long bytes = 0;
+        long listBytes = 0;
         Iterator<InstanceView> all =
                 (request.hasDownFrom()
                                 ? view.instancesDownFrom(request.getDownFrom(), request.getParked())
@@ -163,10 +167,12 @@ public final class PipelineOperations {
             InstanceView instance = all.next();
             if (found.size() == limit
                     || scanned == SCANNED_PER_REQUEST
+                    || listBytes > LIST_BYTES_PER_REQUEST
                     || bytes > 4L * PipelineLimits.RECORD_BYTES) {
                 response.setNext(instance.offset());
                 break;
             }
+            listBytes += instance.listBytes();
             if ((!request.hasKey() || instance.keyHash() == keyHash)
                     && !(request.getOpen() && instance.phase().isEnded())
                     && (request.getStage().isEmpty()

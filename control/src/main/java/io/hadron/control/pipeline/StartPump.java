@@ -76,7 +76,7 @@ final class StartPump implements InputReader.Receiver {
         PipelineView view = writer.view.pipeline(id);
         String problem = reader.problem() != null ? reader.problem() : scout.problem();
         if (problem == null && view != null && waitsForListRoom(view)) {
-            return "stages that return lists get no tasks, because open instances fill half of the node's heap. Start the workers of later stages, cancel instances, or raise HADRON_HEAP";
+            return "stages that return lists get no tasks, because open instances fill their part of the node's heap. Start the workers of later stages, cancel instances, or raise HADRON_HEAP";
         }
         return problem == null && view != null && isHeld(view)
                 ? "events wait in the stream, because open instances fill their part of the node's heap."
@@ -106,7 +106,7 @@ final class StartPump implements InputReader.Receiver {
     }
 
     private boolean waitsForListRoom(PipelineView view) {
-        return partition.heap().listRoom() == 0 && view.hasListsDue();
+        return view.holdsLists() && view.lacks(partition.heap().listRoom());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.hadron.control.shard;
 
 import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.placement.ReplicaCost;
+import io.hadron.core.pipeline.ListRoom;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,6 +24,9 @@ public final class HeapAccount {
      * Within the last eighth of the backlogs, a holder may have this fraction of the free bytes.
      */
     private static final int SHARE = 16;
+
+    /** Lists may always take this fraction of the heap. */
+    private static final int LIST_SHARE = 32;
 
     /** The sizes of replicas are published in steps of this many bytes. */
     private static final long STEP_BYTES = 8 << 10;
@@ -142,9 +146,12 @@ public final class HeapAccount {
         return used(Use.BACKLOG) > mostBacklog(heapBytes) / 5 * 4; // the rest is for snapshots
     }
 
-    /** Returns the bytes by which the lists of admitted instances may still grow the backlogs. */
-    public long listRoom(long heapBytes) {
-        return Math.max(0, heapBytes / 2 - used(Use.BACKLOG));
+    /** Returns the heap for the lists of one pipeline on one partition. */
+    public ListRoom listRoom(long heapBytes) {
+        return new ListRoom(
+                part(room(heapBytes, heapBytes)),
+                Math.max(1, part(heapBytes / LIST_SHARE)),
+                used(Use.BACKLOG) < mostBacklog(heapBytes));
     }
 
     private static long mostBacklog(long heapBytes) {

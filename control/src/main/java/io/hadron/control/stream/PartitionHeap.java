@@ -13,6 +13,7 @@ import io.hadron.core.model.NodeInfo;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ids.IdIndex;
+import io.hadron.core.pipeline.ListRoom;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import org.jspecify.annotations.Nullable;
@@ -64,9 +65,8 @@ public final class PartitionHeap {
         return account.room(heapBytes(), ownBytes);
     }
 
-    /** Returns the bytes that one pipeline on this partition has left for new lists. */
-    public long listRoom() {
-        return account.part(account.listRoom(heapBytes()));
+    public ListRoom listRoom() {
+        return account.listRoom(heapBytes());
     }
 
     public boolean isBacklogOutgrown() {

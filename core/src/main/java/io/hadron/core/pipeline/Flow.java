@@ -10,6 +10,7 @@ final class Flow {
     /** See {@link InputEvent#keyCheck}. */
     final long keyCheck;
 
+    /** Null before the first event, and while the instance is packed. */
     @Nullable Mailbox mailbox;
 
     /** The instance was cancelled with compensation. */
@@ -24,6 +25,12 @@ final class Flow {
     char wants;
 
     int heapBytes;
+
+    /** The part of the heap that is for lists. */
+    int listBytes;
+
+    /** The sums of the open instances include this one. */
+    boolean counted;
 
     /** See {@link PackedInstance}. */
     Object @Nullable [] packed;

@@ -7,6 +7,7 @@ import io.hadron.core.machine.ByteWriter;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The bytes of an instance of a workflow, in snapshots and in a {@link PackedInstance}. */
 final class FlowCodec {
@@ -17,7 +18,10 @@ final class FlowCodec {
         void flow(Flow flow) {
             out.writeSigned(flow.keyCheck);
             out.writeFlag(flow.cancelling);
-            Mailbox mailbox = flow.mailbox;
+            mailbox(flow.mailbox);
+        }
+
+        void mailbox(@Nullable Mailbox mailbox) {
             out.writeFlag(mailbox != null);
             if (mailbox != null) {
                 out.writeNumber(mailbox.lastOffset);
@@ -84,13 +88,18 @@ final class FlowCodec {
         Flow flow() {
             Flow flow = new Flow(in.readSigned());
             flow.cancelling = in.readFlag();
-            if (in.readFlag()) {
-                Mailbox mailbox = new Mailbox();
-                mailbox.lastOffset = in.readNumber();
-                Lists.each(in, () -> mailbox.mail.add(mail()));
-                flow.mailbox = mailbox;
-            }
+            flow.mailbox = mailbox();
             return flow;
+        }
+
+        @Nullable Mailbox mailbox() {
+            if (!in.readFlag()) {
+                return null;
+            }
+            Mailbox mailbox = new Mailbox();
+            mailbox.lastOffset = in.readNumber();
+            Lists.each(in, () -> mailbox.mail.add(mail()));
+            return mailbox;
         }
 
         private Mailbox.Mail mail() {

@@ -29,8 +29,6 @@ final class FlowGraph {
 
     final boolean isWorkflow;
     final boolean findsByKey;
-    final int eachStages;
-    final int eachOutputs;
 
     /** All stages, each after its predecessors. */
     final List<Integer> order = new ArrayList<>();
@@ -48,10 +46,6 @@ final class FlowGraph {
     FlowGraph(PipelineSpec spec, int[][] predecessors) {
         isWorkflow = spec.isWorkflow();
         findsByKey = spec.findsByKey();
-        List<StageSpec> each =
-                spec.stages().stream().filter(stage -> stage.each() != null).toList();
-        eachStages = each.size();
-        eachOutputs = each.stream().mapToInt(stage -> stage.outputs().size()).sum();
         nodes = spec.stages().stream().map(stage -> nodeOf(spec, stage)).toList();
         BitSet seen = new BitSet();
         for (int stage = 0; stage < nodes.size(); stage++) {

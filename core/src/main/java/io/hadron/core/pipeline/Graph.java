@@ -16,6 +16,7 @@ public final class Graph {
     private final boolean[][] kept;
 
     final FlowGraph flow;
+    final FlowSizes sizes;
 
     /** The open and ended instances of this revision. */
     int users;
@@ -37,6 +38,7 @@ public final class Graph {
             }
         }
         this.flow = new FlowGraph(spec, predecessors);
+        this.sizes = FlowSizes.of(spec);
     }
 
     public long revision() {

@@ -1,8 +1,7 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.model.StageSpec;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -137,17 +136,14 @@ public final class InstanceView {
         return IntStream.range(0, instance.graph.size()).mapToObj(views::stage).toList();
     }
 
-    /** Returns the stages that may still run. */
-    public List<StageSpec> stagesLeft() {
-        Outlook outlook = new Outlook(unpacked());
-        List<StageSpec> left = new ArrayList<>();
-        for (int stage = 0; stage < instance.graph.size(); stage++) {
-            if (outlook.of(stage) != StageRun.State.DONE
-                    && outlook.of(stage) != StageRun.State.SKIPPED) {
-                left.add(instance.graph.stage(stage));
-            }
-        }
-        return left;
+    /** Returns the positions of the stages that may still run. */
+    public BitSet stagesLeft() {
+        return PackedInstance.stagesLeft(instance);
+    }
+
+    /** Returns the heap for the lists, as a measure of the work to read or change the stages. */
+    public int listBytes() {
+        return instance.flow == null ? 0 : instance.flow.listBytes;
     }
 
     private Instance unpacked() {

@@ -4,6 +4,7 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.FlowGraph.Source;
 import io.hadron.core.pipeline.StageRun.State;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -41,6 +42,15 @@ final class Outlook {
 
     boolean any(State state) {
         return Arrays.asList(states).contains(state);
+    }
+
+    /** Returns the stages that may still run. A failure may be parked and retried. */
+    BitSet left() {
+        BitSet left = new BitSet();
+        for (int stage = 0; stage < states.length; stage++) {
+            left.set(stage, states[stage] != State.DONE && states[stage] != State.SKIPPED);
+        }
+        return left;
     }
 
     boolean allEnded() {

@@ -4,51 +4,79 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs the runs and the timeline of an instance that has no task, which halves its heap. The
- * packed form is an array of the texts and log records that the instance names, followed by its
- * bytes.
+ * Packs the runs, the timeline and the mail of an instance that has no task, which halves its heap.
+ * The packed form is an array of the shared texts and log records that the instance names, followed
+ * by its bytes. The form is not stored.
  */
 final class PackedInstance {
     private static final @Nullable StageRun[] NO_RUNS = {};
-    private static final int ARRAY_BYTES = 14;
+    static final int EMPTY_BYTES = 28;
+
+    // A text is empty, follows in the bytes, or is named by its position in the array.
+    private static final int NO_TEXT = 0;
+    private static final int OWN_TEXT = 1;
+    private static final int NAMED = 2;
 
     private final ByteWriter out = new ByteWriter();
     private final List<Object> named = new ArrayList<>(4);
+    private final List<String> ownTexts = new ArrayList<>();
 
     private PackedInstance() {}
 
     /** Packs an instance, and returns an estimate of the heap for the packed form. */
     static int pack(Instance instance) {
         PackedInstance packer = new PackedInstance();
-        new FlowCodec.Writer(packer.out, packer::name, packer::blob).progress(instance);
-        packer.named.add(packer.out.toBytes());
-        int bytes = 2 * ARRAY_BYTES + packer.out.size() + 4 * packer.named.size();
         for (Note note : instance.notes) {
             boolean shared =
                     note.text().isEmpty()
                             || note.text().equals(Note.NOT_KEPT)
                             || (note.stage() >= 0 && note.attempt() == 0);
-            bytes += shared ? 0 : 32 + note.text().length();
+            if (!shared) {
+                packer.ownTexts.add(note.text());
+            }
         }
-        instance.flow().packed = packer.named.toArray();
+        byte[] left = stagesLeft(instance).toByteArray();
+        packer.out.writeByte(left.length);
+        for (byte bits : left) {
+            packer.out.writeByte(bits);
+        }
+        Flow flow = instance.flow();
+        FlowCodec.Writer writer = new FlowCodec.Writer(packer.out, packer::text, packer::blob);
+        writer.mailbox(flow.mailbox);
+        writer.progress(instance);
+        packer.named.add(packer.out.toBytes());
+        flow.packed = packer.named.toArray();
+        flow.mailbox = null;
         instance.runs = NO_RUNS;
         instance.notes = Instance.NO_NOTES;
-        return bytes;
+        return EMPTY_BYTES + packer.out.size() + 4 * packer.named.size();
+    }
+
+    private void text(String text) {
+        if (text.isEmpty()) {
+            out.writeNumber(NO_TEXT);
+        } else if (ownTexts.contains(text)) {
+            out.writeNumber(OWN_TEXT);
+            out.writeText(text);
+        } else {
+            name(text.intern()); // a snapshot shares only its first texts
+        }
     }
 
     private void name(Object object) {
-        int number = named.lastIndexOf(object) + 1;
-        if (number == 0 && !"".equals(object)) {
+        int position = named.lastIndexOf(object);
+        if (position < 0) {
+            position = named.size();
             named.add(object);
-            number = named.size();
         }
-        out.writeNumber(number);
+        out.writeNumber((long) NAMED + position);
     }
 
     private void blob(Blob blob) {
@@ -63,14 +91,17 @@ final class PackedInstance {
         }
     }
 
-    /** Returns the instance, or a copy with its runs and its timeline if it is packed. */
+    /** Returns the instance, or an unpacked copy. */
     static Instance readable(Instance instance) {
         if (instance.runs.length > 0) {
             return instance;
         }
         Instance copy =
                 new Instance(instance.offset, instance.graph, instance.keyHash, instance.root);
-        copy.flow = instance.flow;
+        Flow flow = new Flow(instance.flow().keyCheck);
+        flow.cancelling = instance.flow().cancelling;
+        flow.packed = instance.flow().packed;
+        copy.flow = flow;
         copy.phase = instance.phase;
         copy.startedMs = instance.startedMs;
         copy.truncated = instance.truncated;
@@ -78,18 +109,47 @@ final class PackedInstance {
         return copy;
     }
 
+    /** Returns the stages that may still run, without unpacking. */
+    static BitSet stagesLeft(Instance instance) {
+        if (instance.runs.length > 0) {
+            return new Outlook(instance).left();
+        }
+        byte[] bytes = bytes(instance);
+        return BitSet.valueOf(ByteBuffer.wrap(bytes, 1, bytes[0]));
+    }
+
+    /** Returns the mailbox for reading, without unpacking the runs. */
+    static @Nullable Mailbox mailbox(Instance instance) {
+        return instance.runs.length > 0 ? instance.flow().mailbox : reader(instance).mailbox();
+    }
+
     private static void read(Instance instance) {
+        FlowCodec.Reader reader = reader(instance);
+        instance.flow().mailbox = reader.mailbox();
+        reader.progress(instance);
+    }
+
+    private static byte[] bytes(Instance instance) {
         Object[] named = Objects.requireNonNull(instance.flow().packed);
-        ByteReader in = new ByteReader(ByteBuffer.wrap((byte[]) named[named.length - 1]));
+        return (byte[]) named[named.length - 1];
+    }
+
+    private static FlowCodec.Reader reader(Instance instance) {
+        Object[] named = Objects.requireNonNull(instance.flow().packed);
+        byte[] bytes = bytes(instance);
+        ByteReader in = new ByteReader(ByteBuffer.wrap(bytes).position(1 + bytes[0]));
         Supplier<Object> next =
                 () -> {
                     int number = in.readInt();
-                    return number == 0 ? "" : named[number - 1];
+                    return switch (number) {
+                        case NO_TEXT -> "";
+                        case OWN_TEXT -> in.readText();
+                        default -> named[number - NAMED];
+                    };
                 };
-        new FlowCodec.Reader(
-                        in,
-                        () -> (String) next.get(),
-                        () -> new Blob((PayloadTable.Span) next.get(), in.readInt(), in.readInt()))
-                .progress(instance);
+        return new FlowCodec.Reader(
+                in,
+                () -> (String) next.get(),
+                () -> new Blob((PayloadTable.Span) next.get(), in.readInt(), in.readInt()));
     }
 }

@@ -75,14 +75,10 @@ public sealed interface PipelineInput {
      */
     record EndBackOffs(ObjectId pipeline, long untilMs) implements PipelineInput {}
 
-    /**
-     * Gives tasks to the workers that have room, about {@code most} at most.
-     *
-     * @param listBytes the heap that each pipeline has left for new lists
-     */
-    record OfferTasks(int most, long listBytes) implements PipelineInput {
+    /** Gives tasks to the workers that have room, about {@code most} at most. */
+    record OfferTasks(int most, ListRoom lists) implements PipelineInput {
         public OfferTasks(int most) {
-            this(most, Long.MAX_VALUE);
+            this(most, ListRoom.ANY);
         }
     }
 

@@ -63,7 +63,7 @@ final class PipelineLeader {
         switch (input) {
             case PipelineInput.Report in -> step = attempts.report(in);
             case PipelineInput.GiveBack in -> attempts.giveBack(in.worker(), in.token());
-            case PipelineInput.OfferTasks in -> step = offers.offer(in.most(), in.listBytes());
+            case PipelineInput.OfferTasks in -> step = offers.offer(in.most(), in.lists());
             case PipelineInput.EndBackOffs in -> offers.endBackOffs(in.pipeline(), in.untilMs());
             case PipelineInput.TimePassed in -> {
                 clock.wallAhead(in.wallAheadMs());

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** A pipeline on one partition, for reading. */
 public final class PipelineView {
     private static final int SCANNED = 1_000;
-    private static final int RUN_BYTES = 90;
 
     private final Pipeline pipeline;
     private final OutputLanes outputs;
@@ -128,30 +127,17 @@ public final class PipelineView {
 
     /** Returns an estimate of the heap for one open instance, with its part of a snapshot. */
     public long instanceBytes() {
-        return 200 + 160L * graph().size();
+        return new PipelineHeap(pipeline, outputs).instanceBytes();
     }
 
     /** Returns {@link #heldBytes}, with room for the stages that have not run yet. */
     public long openBytes() {
-        if (graph().flow.isWorkflow) {
-            // Only running instances are unpacked, and their estimate includes all stages.
-            return heldBytes() / 8 * 9;
-        }
-        return Math.max(
-                heldBytes() / 4 * 5,
-                instanceBytes() * pipeline.instances.open() + outputs.heapBytes(pipeline.id));
+        return new PipelineHeap(pipeline, outputs).openBytes();
     }
 
     /** Returns an estimate of the heap that open instances and unplaced outputs take now. */
     public long heldBytes() {
-        long runs = 0;
-        for (StageQueue queue : pipeline.stages.values()) {
-            runs += queue.active + (graph().flow.isWorkflow ? 0 : queue.parked);
-        }
-        return pipeline.instances.heapBytes
-                - historyBytes()
-                + RUN_BYTES * runs
-                + outputs.heapBytes(pipeline.id);
+        return new PipelineHeap(pipeline, outputs).heldBytes();
     }
 
     /** Returns an estimate of the heap for the ended instances. */
@@ -200,12 +186,17 @@ public final class PipelineView {
         return new WaitsView(pipeline);
     }
 
-    /** Tells whether a task that returns a list waits for a worker. */
-    public boolean hasListsDue() {
+    /** Tells whether a stage stands still because the heap has no room for its lists. */
+    public boolean lacks(ListRoom room) {
         return pipeline.stages.values().stream()
-                .filter(queue -> !queue.due.isEmpty())
-                .map(queue -> queue.due.first())
-                .anyMatch(run -> run.instance.graph.flow.node(run.stage).makesList());
+                .anyMatch(queue ->
+                        !queue.due.isEmpty()
+                                && queue.inFlight() == 0
+                                && !room.admits(pipeline, queue));
+    }
+
+    public boolean holdsLists() {
+        return pipeline.resting.listBytes > 0;
     }
 
     private long count(Pipeline.Count count) {

@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.pipeline.StageRun.State;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.TreeSet;
 
@@ -9,13 +10,10 @@ import java.util.TreeSet;
  * and packs those that do not run.
  */
 final class Resting {
-    /** The instance, its event, and its entries by offset, key and time. */
-    private static final int INSTANCE_BYTES = 256;
-
-    private static final int RUN_BYTES = 68;
-    private static final int RECORD_BYTES = 64;
-    private static final int ITEM_BYTES = 100;
-    private static final int MAIL_BYTES = 120;
+    // Sums over the open instances.
+    int openCount;
+    long openBytes;
+    long listBytes;
 
     final TreeSet<Instance> timers =
             new TreeSet<>(
@@ -66,10 +64,9 @@ final class Resting {
         }
         boolean ended = instance.phase.isEnded();
         keys.want(instance, (char) (ended ? 0 : wants(instance)));
-        int bytes =
-                INSTANCE_BYTES
-                        + MAIL_BYTES * flow.mail().size()
-                        + listBytes(instance.graph, listRecords(instance));
+        count(flow, -1);
+        flow.listBytes = listBytes(instance);
+        int bytes = FlowSizes.INSTANCE + flow.listBytes;
         bytes +=
                 ended || instance.phase == Phase.RUNNING
                         ? unpackedBytes(instance)
@@ -77,6 +74,16 @@ final class Resting {
         instances.heapBytes += bytes - flow.heapBytes;
         instances.historyHeapBytes += ended ? bytes - flow.heapBytes : 0;
         flow.heapBytes = bytes;
+        flow.counted = !ended;
+        count(flow, 1);
+    }
+
+    private void count(Flow flow, int sign) {
+        if (flow.counted) {
+            openCount += sign;
+            openBytes += (long) sign * flow.heapBytes;
+            listBytes += (long) sign * flow.listBytes;
+        }
     }
 
     private static long wakeMs(Instance instance) {
@@ -99,14 +106,10 @@ final class Resting {
         if (graph.waits.isEmpty()) {
             return 0;
         }
-        Outlook outlook = new Outlook(instance);
+        BitSet left = new Outlook(instance).left();
         int open = 0;
         for (int stage : graph.waits) {
-            // A failure may still be parked and retried.
-            open |=
-                    outlook.of(stage) == State.DONE || outlook.of(stage) == State.SKIPPED
-                            ? 0
-                            : graph.bit(stage);
+            open |= left.get(stage) ? graph.bit(stage) : 0;
         }
         Mailbox mailbox = instance.flow().mailbox;
         int wants = open;
@@ -118,9 +121,8 @@ final class Resting {
         return wants;
     }
 
-    /** Returns the number of records from the stages that make lists. */
-    static int listRecords(Instance instance) {
-        int records = 0;
+    private static int listBytes(Instance instance) {
+        long records = 0;
         for (StageRun run : instance.runs) {
             if (run != null && instance.graph.flow.node(run.stage).makesList()) {
                 for (StageRun task : run.tasks()) {
@@ -128,26 +130,11 @@ final class Resting {
                 }
             }
         }
-        return records;
-    }
-
-    /**
-     * Estimates the heap for records of lists, with the items and results that may follow from
-     * them.
-     */
-    static int listBytes(Graph graph, int records) {
-        long each =
-                RECORD_BYTES
-                        + (long) ITEM_BYTES * graph.flow.eachStages
-                        + (long) RECORD_BYTES * graph.flow.eachOutputs;
-        return (int) Math.min(Integer.MAX_VALUE / 2, records * each);
+        return (int) Math.min(Integer.MAX_VALUE / 2, records * instance.graph.sizes.listRecord());
     }
 
     private static int unpackedBytes(Instance instance) {
-        int bytes = 0;
-        for (int stage = 0; stage < instance.runs.length; stage++) {
-            bytes += RUN_BYTES + RECORD_BYTES * instance.graph.stage(stage).outputs().size();
-        }
+        int bytes = instance.graph.sizes.running() + FlowSizes.MAIL * instance.flow().mail().size();
         for (Note note : instance.notes) {
             bytes += note.heapBytes();
         }

@@ -102,6 +102,9 @@ record RevisionChange(Instance instance, Graph from, Graph to) {
                 mail.takenBy = movedWaits(mail.takenBy);
             }
         } else if (to.flow.isWorkflow) {
+            for (StageRun run : instance.tasks()) {
+                pipeline.queue(run).plainRuns -= StageQueue.plainRuns(run);
+            }
             instance.flow = new Flow(0);
             pipeline.resting.open(instance);
         }

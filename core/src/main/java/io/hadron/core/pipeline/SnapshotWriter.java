@@ -151,8 +151,9 @@ final class SnapshotWriter {
             out.writeFlag(instance.flow != null);
         }
         if (instance.flow != null) {
-            flows.flow(instance.flow);
-            flows.progress(PackedInstance.readable(instance));
+            Instance unpacked = PackedInstance.readable(instance);
+            flows.flow(unpacked.flow());
+            flows.progress(unpacked);
         } else {
             writeProgress(instance);
         }

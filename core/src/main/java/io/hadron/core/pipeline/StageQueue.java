@@ -23,6 +23,9 @@ final class StageQueue {
     int awaiting;
     long skipped;
 
+    /** Active and parked runs outside workflows. The heap of their instances lacks them. */
+    int plainRuns;
+
     private static int byEvent(StageRun a, StageRun b) {
         int order = Long.compare(a.instance.offset, b.instance.offset);
         return order != 0 ? order : a.item - b.item;
@@ -39,8 +42,15 @@ final class StageQueue {
             queue(run);
         }
         active += run.isActive() ? 1 : 0;
+        plainRuns += plainRuns(run);
         awaiting += run.state == StageRun.State.WAITING ? 1 : 0;
         parked += run.state == StageRun.State.PARKED ? 1 : 0;
+    }
+
+    static int plainRuns(StageRun run) {
+        return run.instance.flow == null && (run.isActive() || run.state == StageRun.State.PARKED)
+                ? 1
+                : 0;
     }
 
     void queue(StageRun run) {
@@ -54,6 +64,7 @@ final class StageQueue {
         }
         run.offer = null;
         active -= run.isActive() ? 1 : 0;
+        plainRuns -= plainRuns(run);
         awaiting -= run.state == StageRun.State.WAITING ? 1 : 0;
         parked -= run.state == StageRun.State.PARKED ? 1 : 0;
     }

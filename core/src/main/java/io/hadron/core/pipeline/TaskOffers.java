@@ -20,7 +20,7 @@ final class TaskOffers {
     private final Crews crews;
     private final MachineClock clock;
     private long nextToken = 1;
-    private long listBytes;
+    private ListRoom lists = ListRoom.ANY;
 
     TaskOffers(PipelineState state, Crews crews, MachineClock clock) {
         this.state = state;
@@ -29,8 +29,8 @@ final class TaskOffers {
     }
 
     /** Each crew gets an equal share of the limit. */
-    PipelineStep offer(int most, long heapForLists) {
-        listBytes = heapForLists;
+    PipelineStep offer(int most, ListRoom room) {
+        lists = room;
         long now = clock.nowMs();
         int share = Math.max(1, most / Math.max(1, crews.all().size()));
         List<Task> tasks = new ArrayList<>();
@@ -59,25 +59,12 @@ final class TaskOffers {
         while (count < most
                 && !queue.due.isEmpty()
                 && !state.outputs.holdsBack(queue.due.first().spec())
-                && hasHeapFor(queue.due.first(), queue)
+                && lists.admits(crew.pipeline, queue)
                 && (worker = crew.next()) != null) {
             tasks.add(offerTo(worker, queue.due.removeFirst(), clock.nowMs()));
             count++;
         }
         return count;
-    }
-
-    /** Any task of a stage with {@code many} may return a full list. */
-    private boolean hasHeapFor(StageRun run, StageQueue queue) {
-        Instance instance = run.instance;
-        if (instance.flow == null || !instance.graph.flow.node(run.stage).makesList()) {
-            return true;
-        }
-        long promised =
-                (long) queue.inFlight()
-                        * Resting.listBytes(instance.graph, PipelineLimits.LIST_RECORDS);
-        // An instance that holds lists must go on to free them.
-        return promised < listBytes || (promised == 0 && Resting.listRecords(instance) > 0);
     }
 
     private Task offerTo(Worker worker, StageRun run, long now) {

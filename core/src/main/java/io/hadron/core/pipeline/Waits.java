@@ -64,12 +64,12 @@ final class Waits {
     }
 
     private static boolean takes(Instance instance, Received entry) {
-        Flow flow = instance.flow;
-        return flow != null
-                && flow.wants != 0
-                && instance.offset < entry.below()
-                && (flow.wants & instance.graph.flow.waitsFor(entry.type())) != 0
-                && (flow.mailbox == null || flow.mailbox.takes(entry.event()));
+        if (instance.offset >= entry.below()
+                || (instance.flow().wants & instance.graph.flow.waitsFor(entry.type())) == 0) {
+            return false;
+        }
+        Mailbox mailbox = PackedInstance.mailbox(instance);
+        return mailbox == null || mailbox.takes(entry.event());
     }
 
     void received(Received entry) {

@@ -202,6 +202,7 @@ final class FlowRig extends Rig {
                 view.counts(),
                 view.flowCounts(),
                 view.heldBytes(),
+                view.openBytes(),
                 view.historyBytes(),
                 view.waits().nextEndMs());
     }

@@ -86,7 +86,22 @@ class WorkflowListsTest {
         rig.trigger(1);
         rig.trigger(2);
         rig.join("a", 10);
-        assertThat(Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, 0)))).isEmpty();
-        assertThat(Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, 1)))).hasSize(1);
+        ListRoom full = new ListRoom(0, 1, true);
+        List<Task> first = Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, full)));
+        assertThat(first).hasSize(1);
+        rig.done(first.getFirst(), 1);
+        assertThat(rig.view().lacks(full)).isTrue();
+        assertThat(Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, full)))).isEmpty();
+        rig.give(Order.CANCEL, 0, "");
+        assertThat(Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, full)))).hasSize(1);
+    }
+
+    @Test
+    void aSecondListHasALimitToo() {
+        FlowRig rig = new FlowRig("a out=x*", "b needs=a.x out=y*");
+        rig.trigger(1);
+        rig.run("a", 1);
+        assertThat(rig.view().lacks(new ListRoom(0, 1, true))).isFalse();
+        assertThat(rig.view().lacks(new ListRoom(0, 1, false))).isTrue();
     }
 }

@@ -39,6 +39,25 @@ class WorkflowWaitsTest {
     }
 
     @Test
+    void neitherEventsNorAPlainRevisionInflateWaitingInstances() {
+        FlowRig rig = new FlowRig(ORDER);
+        rig.define(1, false, ORDER);
+        for (int key = 1; key <= 100; key++) {
+            rig.trigger(key);
+            rig.run("fraud", 1);
+        }
+        long admitted = rig.view().openBytes();
+        rig.define(1, false, "a", "b", "c", "d");
+        assertThat(rig.view().openBytes()).isEqualTo(admitted);
+        for (int key = 1; key <= 100; key++) {
+            rig.send(key, "approved", 0);
+        }
+        assertThat(rig.view().heldBytes()).isLessThan(admitted * 9 / 8);
+        assertThat(rig.instance(99).stagesLeft().stream()).containsExactly(2, 3, 4, 5);
+        rig.expect(99, "QUEUED: DONE DONE PENDING PENDING PENDING PENDING");
+    }
+
+    @Test
     void aScoutedEventCountsOnce() {
         FlowRig rig = new FlowRig("a await=ok", "b after=a await=ok");
         rig.trigger(1);

@@ -1,0 +1,43 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.StageSpec;
+
+/**
+ * Estimates of the heap for an instance of one revision, in bytes. They are not part of the stored
+ * format.
+ *
+ * @param packed an instance that has passed all stages
+ * @param running the runs of an unpacked instance
+ * @param listRecord one record of a list, with the items and results that may follow from it
+ * @param fullLists all lists of an instance, at their limit
+ */
+record FlowSizes(int packed, int running, int listRecord, long fullLists) {
+    /** The instance, its event, and its entries by offset, key and time. */
+    static final int INSTANCE = 264;
+
+    static final int MAIL = 120;
+
+    private static final int RUN = 110;
+    private static final int RECORD = 72;
+    private static final int PACKED_RUN = 28;
+    private static final int PACKED_RECORD = 12;
+    private static final int PACKED_MAIL = 70;
+
+    static FlowSizes of(PipelineSpec spec) {
+        int packed = INSTANCE + PackedInstance.EMPTY_BYTES;
+        int running = 0;
+        int listRecord = RECORD;
+        long lists = 0;
+        for (StageSpec stage : spec.stages()) {
+            int outputs = stage.outputs().size();
+            packed +=
+                    PACKED_RUN + PACKED_RECORD * outputs + (stage.awaitsEvent() ? PACKED_MAIL : 0);
+            running += RUN + RECORD * outputs;
+            listRecord += stage.each() == null ? 0 : RUN + RECORD * outputs;
+            lists += stage.outputs().stream().filter(StageSpec.Output::many).count();
+        }
+        return new FlowSizes(
+                packed, running, listRecord, lists * PipelineLimits.LIST_RECORDS * listRecord);
+    }
+}

@@ -1,0 +1,49 @@
+package io.hadron.core.pipeline;
+
+/** Estimates the heap for the open instances of a pipeline, and for its unplaced outputs. */
+record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
+    private static final int RUN_BYTES = 90;
+
+    long instanceBytes() {
+        return 200 + 160L * pipeline.graph().size();
+    }
+
+    long heldBytes() {
+        long runs = 0;
+        for (StageQueue queue : pipeline.stages.values()) {
+            runs += queue.plainRuns;
+        }
+        return pipeline.instances.heapBytes
+                - pipeline.instances.historyHeapBytes
+                + RUN_BYTES * runs
+                + outputs.heapBytes(pipeline.id);
+    }
+
+    /** After a new revision, plain instances and those of a workflow are open side by side. */
+    long openBytes() {
+        Resting flows = pipeline.resting;
+        long plain =
+                Math.max(
+                        (heldBytes() - flows.openBytes) / 4 * 5,
+                        instanceBytes() * (pipeline.instances.open() - flows.openCount)
+                                + outputs.heapBytes(pipeline.id));
+        return flows.openCount == 0 ? plain : plain + flowBytes(flows);
+    }
+
+    private long flowBytes(Resting flows) {
+        long packed = 0;
+        long running = 0;
+        for (Graph graph : pipeline.graphs.values()) {
+            packed = Math.max(packed, graph.sizes.packed());
+            running = Math.max(running, graph.sizes.running());
+        }
+        // Waiting instances get 3/5 of their final size. The rest fits between the limit of
+        // backlogs and that of the node.
+        long grown = packed * flows.openCount - packed * pipeline.instances.waiting * 2 / 5;
+        long mayRun = Math.min(flows.openCount, pipeline.graph().spec().maxParallel());
+        return Math.max(
+                flows.openBytes / 8 * 9
+                        + running * Math.max(0, mayRun - pipeline.instances.running),
+                grown + flows.listBytes + running * mayRun);
+    }
+}
