@@ -7,6 +7,7 @@ import io.hadron.proto.batch.RecordView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,8 @@ final class EventScout implements InputReader.Receiver {
     private final ObjectId id;
     private final PipelineWriter writer;
     private final InputReader reader;
-    private final List<PipelineInput.EventRead> found = new ArrayList<>();
+    private final Predicate<RecordView> triggers;
+    private final List<PipelineInput> found = new ArrayList<>();
     private int foundBytes;
 
     /** The instances below this offset have their events up to {@link #position}. */
@@ -44,7 +46,8 @@ final class EventScout implements InputReader.Receiver {
         RESTED
     }
 
-    EventScout(ObjectId id, PipelineWriter writer) {
+    EventScout(ObjectId id, PipelineWriter writer, Predicate<RecordView> triggers) {
+        this.triggers = triggers;
         this.id = id;
         this.writer = writer;
         this.reader = new InputReader(id, writer, this);
@@ -132,8 +135,13 @@ final class EventScout implements InputReader.Receiver {
         String type = Events.awaitedType(record, view);
         if (type != null) {
             Events.Found event = Events.of(record, true);
-            found.add(new PipelineInput.EventRead(id, event.event(), type, event.bytes()));
+            found.add(
+                    new PipelineInput.EventScouted(
+                            new PipelineInput.EventRead(id, event.event(), type, event.bytes()),
+                            below));
             foundBytes += event.bytes().remaining();
+        } else if (view.graph().spec().unique() && triggers.test(record)) {
+            found.add(new PipelineInput.TriggerScouted(id, Events.keyOf(record)));
         }
         return true;
     }
@@ -143,8 +151,8 @@ final class EventScout implements InputReader.Receiver {
         // Instances that have started below the head since must get their earlier events first.
         if (isRereading()
                 || Objects.requireNonNull(writer.view.pipeline(id)).waits().rereadFrom() < 0) {
-            for (PipelineInput.EventRead event : found) {
-                writer.step(new PipelineInput.EventScouted(event, below));
+            for (PipelineInput event : found) {
+                writer.step(event);
                 writer.limit();
             }
             position = end;

@@ -85,7 +85,7 @@ final class Events {
         }
         int hops = Math.clamp(number(headers, ReservedHeaders.HOPS), 0, PipelineLimits.HOPS);
         long dueMs = Math.max(0, number(headers, ReservedHeaders.DELIVER_AT));
-        long check = checked && key != null ? ByteBuffer.wrap(SHA.get().digest(key)).getLong() : 0;
+        long check = checked ? check(key) : 0;
         return new Found(
                 new InputEvent(
                         record.offset(),
@@ -96,6 +96,16 @@ final class Events {
                         bytes.remaining(),
                         check),
                 bytes);
+    }
+
+    /** Returns only the offset and the key of a record. */
+    static InputEvent keyOf(RecordView record) {
+        byte[] key = record.copyKey();
+        return new InputEvent(record.offset(), hash(key), 0, 0, false, 0, check(key));
+    }
+
+    private static long check(byte @Nullable [] key) {
+        return key == null ? 0 : ByteBuffer.wrap(SHA.get().digest(key)).getLong();
     }
 
     private static long number(List<RecordHeader> headers, String name) {

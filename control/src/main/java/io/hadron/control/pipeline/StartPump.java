@@ -67,7 +67,7 @@ final class StartPump implements InputReader.Receiver {
         this.writer = writer;
         this.partition = writer.partition;
         this.reader = new InputReader(id, writer, this);
-        this.scout = new EventScout(id, writer);
+        this.scout = new EventScout(id, writer, this::matches);
         this.limits = new WaitLimits(id, writer, scout);
     }
 

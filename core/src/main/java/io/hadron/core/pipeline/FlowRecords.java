@@ -5,7 +5,9 @@ import static io.hadron.core.pipeline.PipelineRecords.numbers;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.pipeline.PipelineEntry.Admitted;
 import io.hadron.core.pipeline.PipelineEntry.ClockSet;
+import io.hadron.core.pipeline.PipelineEntry.Doubled;
 import io.hadron.core.pipeline.PipelineEntry.Piece;
 import io.hadron.core.pipeline.PipelineEntry.Produced;
 import io.hadron.core.pipeline.PipelineEntry.Received;
@@ -51,6 +53,8 @@ final class FlowRecords {
                 out.writeSigned(e.wallAheadMs());
             }
             case Reread e -> numbers(out, 24, e.pipeline().value());
+            case Admitted e -> numbers(out, 25, e.pipeline().value(), e.atMs());
+            case Doubled e -> numbers(out, 26, e.pipeline().value(), e.offset());
         }
     }
 
@@ -78,6 +82,8 @@ final class FlowRecords {
                             in.readObject(), in.readNumber(), in.readNumber(), in.readNumber());
             case 23 -> new ClockSet(in.readObject(), in.readSigned());
             case 24 -> new Reread(in.readObject());
+            case 25 -> new Admitted(in.readObject(), in.readNumber());
+            case 26 -> new Doubled(in.readObject(), in.readNumber());
             default ->
                     throw new MalformedConsumerDataException("unknown entry of pipelines: " + type);
         };

@@ -1,12 +1,20 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The offsets of its input that a pipeline has looked at. */
 final class InputPosition {
+    /** The ranges of duplicates that are kept beyond one for each open instance. */
+    private static final int SPARE_RANGES = 10_000;
+
+    /** See {@link PipelineEntry.Doubled}: the end of a range by its first offset. */
+    final NavigableMap<Long, Long> duplicates = new TreeMap<>();
+
     /**
      * Ranges below the head that belonged to an open transaction, or were unfinished in a backup:
      * the end by the first offset.
@@ -26,6 +34,29 @@ final class InputPosition {
 
     InputPosition(long head) {
         this.head = head;
+    }
+
+    boolean isDuplicate(long offset) {
+        Map.Entry<Long, Long> range = duplicates.floorEntry(offset);
+        return range != null && offset < range.getValue();
+    }
+
+    boolean canMark(long offset, int openInstances) {
+        return offset >= head
+                && !isDuplicate(offset)
+                && duplicates.size() < SPARE_RANGES + openInstances;
+    }
+
+    void markDuplicate(long offset) {
+        duplicates.put(
+                isDuplicate(offset - 1) ? duplicates.lowerKey(offset) : Long.valueOf(offset),
+                offset + 1);
+    }
+
+    void forgetPassedDuplicates() {
+        while (!duplicates.isEmpty() && duplicates.firstEntry().getValue() <= head) {
+            duplicates.pollFirstEntry();
+        }
     }
 
     /** Passes offsets that begin at the head, or at an undecided range. */

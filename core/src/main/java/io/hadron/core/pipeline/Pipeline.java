@@ -3,7 +3,6 @@ package io.hadron.core.pipeline;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
 import java.util.Collections;
@@ -133,11 +132,23 @@ final class Pipeline {
                 : Math.max(0, Math.min(free, PipelineLimits.OPEN_INSTANCES - instances.open()));
     }
 
-    /** Lets queued instances run, and shortens the history. Follows every entry. */
-    void settle(long atMs) {
-        PipelineSpec spec = graph().spec();
-        while (instances.running < spec.maxParallel() && !instances.queued.isEmpty()) {
+    /**
+     * Tells whether a queued instance has a free place. Between entries, it needs {@link
+     * PipelineEntry.Admitted}.
+     */
+    boolean canAdmit() {
+        return !instances.queued.isEmpty() && instances.running < graph().spec().maxParallel();
+    }
+
+    /**
+     * Lets queued instances run. Those of workflows may wait or end at once, so one free place can
+     * pass the whole queue.
+     */
+    void admit(long atMs) {
+        int flows = 0;
+        while (flows < PipelineLimits.ADMITTED && canAdmit()) {
             Instance next = instances.queued.first();
+            flows += next.flow == null ? 0 : 1;
             Invariant.check(
                     next.before == null,
                     "instance %d overtakes an instance of its key",
@@ -147,8 +158,12 @@ final class Pipeline {
             advance(next, atMs);
             resting.close(next);
         }
+    }
+
+    /** Packs the changed instances, and shortens the history. Follows every entry. */
+    void settle() {
         resting.close();
-        shortenHistory(spec.history());
+        shortenHistory(graph().spec().history());
     }
 
     void shortenHistory(int kept) {

@@ -165,4 +165,13 @@ public sealed interface PipelineEntry {
 
     /** The instances that started below the head have received their events up to the head. */
     record Reread(ObjectId pipeline) implements OfWorkflow {}
+
+    /** Further queued instances run, after an entry has reached its limit of them. */
+    record Admitted(ObjectId pipeline, long atMs) implements OfWorkflow {}
+
+    /**
+     * An event beyond the head is a duplicate, even if the instance of its key ends before the head
+     * is there.
+     */
+    record Doubled(ObjectId pipeline, long offset) implements OfWorkflow {}
 }

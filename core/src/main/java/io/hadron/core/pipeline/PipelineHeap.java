@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 /** Estimates the heap for the open instances of a pipeline, and for its unplaced outputs. */
 record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
     private static final int RUN_BYTES = 90;
+    private static final long RANGE_BYTES = 64;
 
     long instanceBytes() {
         return 200 + 160L * pipeline.graph().size();
@@ -41,9 +42,10 @@ record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
         // backlogs and that of the node.
         long grown = packed * flows.openCount - packed * pipeline.instances.waiting * 2 / 5;
         long mayRun = Math.min(flows.openCount, pipeline.graph().spec().maxParallel());
-        return Math.max(
-                flows.openBytes / 8 * 9
-                        + running * Math.max(0, mayRun - pipeline.instances.running),
-                grown + flows.listBytes + running * mayRun);
+        return RANGE_BYTES * pipeline.input.duplicates.size()
+                + Math.max(
+                        flows.openBytes / 8 * 9
+                                + running * Math.max(0, mayRun - pipeline.instances.running),
+                        grown + flows.listBytes + running * mayRun);
     }
 }

@@ -179,6 +179,9 @@ public sealed interface PipelineInput {
      */
     record EventScouted(EventRead read, long below) implements PipelineInput {}
 
+    /** An event that matches a trigger was found apart from the head. */
+    record TriggerScouted(ObjectId pipeline, InputEvent event) implements PipelineInput {}
+
     /** The awaited events from {@link WaitsView#rereadFrom} up to the head were scouted. */
     record RereadDone(ObjectId pipeline) implements PipelineInput {}
 

@@ -68,6 +68,7 @@ final class PipelineLeader {
             case PipelineInput.TimePassed in -> {
                 clock.wallAhead(in.wallAheadMs());
                 waits.followClock();
+                waits.admit();
                 attempts.expire();
                 intake.wake(clock.driverToWall(driverMs));
             }
@@ -78,6 +79,7 @@ final class PipelineLeader {
                     intake.pass(in.pipeline(), in.from(), in.to(), Reading.LOST);
             case PipelineInput.EventRead in -> waits.read(in);
             case PipelineInput.EventScouted in -> waits.scouted(in);
+            case PipelineInput.TriggerScouted in -> waits.scouted(in);
             case PipelineInput.EndWaits in -> waits.end(in);
             case PipelineInput.RereadDone in ->
                     record.decideLazily(new PipelineEntry.Reread(in.pipeline()));
@@ -152,7 +154,10 @@ final class PipelineLeader {
 
     /** Returns a time of the driver's clock. */
     long nextDeadlineMs() {
-        long machineMs = Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs());
+        long machineMs =
+                waits.canAdmit()
+                        ? clock.nowMs()
+                        : Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs());
         return Math.min(clock.toDriver(machineMs), clock.wallToDriver(intake.nextWakeMs()));
     }
 

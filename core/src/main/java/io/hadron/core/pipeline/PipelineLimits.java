@@ -35,5 +35,8 @@ public final class PipelineLimits {
     /** The length at which the reason of a failure is cut. */
     public static final int REASON_LENGTH = 200;
 
+    /** The queued instances of a workflow that one entry lets run. Part of the stored format. */
+    static final int ADMITTED = 4_096;
+
     private PipelineLimits() {}
 }

@@ -90,6 +90,8 @@ final class PipelineState {
             case PipelineEntry.ClockSet e ->
                     require(e.pipeline()).waits.wallAheadMs = e.wallAheadMs();
             case PipelineEntry.Reread e -> require(e.pipeline()).input.rereadFrom = -1;
+            case PipelineEntry.Admitted e -> change(e.pipeline(), e.atMs(), p -> p.admit(e.atMs()));
+            case PipelineEntry.Doubled e -> require(e.pipeline()).input.markDuplicate(e.offset());
             case Placed e -> placed(e);
             case Moved e -> require(e.pipeline()).moved(e.offset());
             case Forgotten e -> forgotten(e);
@@ -108,8 +110,12 @@ final class PipelineState {
     private void change(ObjectId id, long atMs, Consumer<Pipeline> change) {
         lastMs = Math.max(lastMs, atMs);
         Pipeline pipeline = require(id);
+        boolean behind = pipeline.canAdmit();
         change.accept(pipeline);
-        pipeline.settle(atMs);
+        if (!behind) {
+            pipeline.admit(atMs);
+        }
+        pipeline.settle();
     }
 
     private void begun(Begun entry) {

@@ -125,6 +125,7 @@ final class SnapshotReader {
             pipeline.waits.wallAheadMs = in.readSigned();
             pipeline.input.rereadFrom = in.readNumber() - 1;
             pipeline.input.receivedTo = in.readNumber();
+            pipeline.input.duplicates.putAll(Lists.readPairs(in));
         }
         Lists.each(in, () -> instance(pipeline)); // the history
         Lists.each(in, () -> instance(pipeline));

@@ -120,6 +120,7 @@ final class SnapshotWriter {
             pipeline.stages.values().forEach(queue -> out.writeNumber(queue.skipped));
             out.writeSigned(pipeline.waits.wallAheadMs);
             numbers(out, pipeline.input.rereadFrom + 1, pipeline.input.receivedTo);
+            Lists.writePairs(out, pipeline.input.duplicates);
         }
         Lists.write(out, pipeline.instances.history, this::write);
         out.writeNumber(pipeline.instances.open());

@@ -32,7 +32,9 @@ final class StartApplier {
                 // Events below the head had their instances in a backup, or came before the rule.
                 boolean unique = !belowHead && pipeline.graph().spec().unique();
                 for (InputEvent event : entry.events()) {
-                    if (unique && pipeline.keys.isOpen(event.keyHash(), event.keyCheck())) {
+                    if (unique
+                            && (pipeline.input.isDuplicate(event.offset())
+                                    || pipeline.keys.isOpen(event.keyHash(), event.keyCheck()))) {
                         Blob _ = payloads.next(event.size());
                         pipeline.count(Pipeline.Count.DUPLICATES, 1);
                     } else {
@@ -43,6 +45,7 @@ final class StartApplier {
             case UNDECIDED -> pipeline.input.undecided.put(entry.from(), entry.to());
             case LOST -> pipeline.count(Pipeline.Count.LOST, entry.to() - entry.from());
         }
+        pipeline.input.forgetPassedDuplicates();
     }
 
     private void start(Pipeline pipeline, InputEvent event, long atMs, boolean upgraded) {

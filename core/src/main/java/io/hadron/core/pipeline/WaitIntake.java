@@ -20,6 +20,18 @@ record WaitIntake(PipelineState state, OpenRecord record, MachineClock clock) {
         }
     }
 
+    boolean canAdmit() {
+        return state.workflows && state.pipelines.values().stream().anyMatch(Pipeline::canAdmit);
+    }
+
+    void admit() {
+        for (Pipeline pipeline : state.pipelines.values()) {
+            if (pipeline.canAdmit()) {
+                record.decide(new PipelineEntry.Admitted(pipeline.id, clock.nowMs()));
+            }
+        }
+    }
+
     private long wallMs() {
         return clock.toWall(clock.nowMs());
     }
@@ -34,6 +46,22 @@ record WaitIntake(PipelineState state, OpenRecord record, MachineClock clock) {
 
     void scouted(PipelineInput.EventScouted input) {
         boolean _ = deliver(input.read(), Math.min(input.below(), input.read().event().offset()));
+    }
+
+    /**
+     * A later event may end the instance of the key. The duplicate would then start, and get that
+     * event too.
+     */
+    void scouted(PipelineInput.TriggerScouted input) {
+        Pipeline pipeline = state.require(input.pipeline());
+        InputEvent event = input.event();
+        if (pipeline.graph().spec().unique()
+                && pipeline.input.canMark(event.offset(), pipeline.instances.open())
+                && !pipeline.keys
+                        .find(event.keyHash(), event.keyCheck(), wants -> wants != 0, 1, _ -> true)
+                        .isEmpty()) {
+            record.decideLazily(new PipelineEntry.Doubled(pipeline.id, event.offset()));
+        }
     }
 
     private boolean deliver(PipelineInput.EventRead read, long below) {

@@ -58,6 +58,24 @@ class WorkflowWaitsTest {
     }
 
     @Test
+    void aLongQueuePassesInSteps() {
+        FlowRig rig = new FlowRig("a");
+        rig.define(1, false, "a");
+        rig.trigger(1);
+        rig.define(1, false, "b sleeps");
+        for (int i = 0; i <= PipelineLimits.ADMITTED; i++) {
+            rig.trigger(1);
+        }
+        rig.complete(rig.task("a"));
+        rig.trigger(1);
+        rig.expect(4_097, "QUEUED: PENDING");
+        assertThat(rig.view().flowCounts().waiting()).isEqualTo(4_096);
+        assertThat(rig.machine.nextDeadlineMs()).isEqualTo(rig.now);
+        rig.step(new PipelineInput.TimePassed(0));
+        rig.expect(4_098, "WAITING: WAITING");
+    }
+
+    @Test
     void aScoutedEventCountsOnce() {
         FlowRig rig = new FlowRig("a await=ok", "b after=a await=ok");
         rig.trigger(1);

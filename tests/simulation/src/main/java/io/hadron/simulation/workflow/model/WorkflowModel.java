@@ -9,6 +9,8 @@ import io.hadron.history.Rule;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -19,6 +21,7 @@ import java.util.stream.IntStream;
 public final class WorkflowModel {
     private final Witness witness;
     private final ModelLine line = new ModelLine();
+    private final Set<Long> doubled = new TreeSet<>();
     private long revision;
     private long head;
     private long wallAheadMs;
@@ -93,6 +96,8 @@ public final class WorkflowModel {
             case PipelineEntry.PauseChanged e -> paused = e.paused();
             case PipelineEntry.Forgotten e -> line.keep(e.kept());
             case PipelineEntry.Started e -> start(e);
+            case PipelineEntry.Admitted e -> atMs = e.atMs();
+            case PipelineEntry.Doubled e -> markDuplicate(e.offset());
             case PipelineEntry.Woken e -> wake(e);
             case PipelineEntry.Received e -> receive(e);
             case PipelineEntry.TimedOut e -> timeOut(e);
@@ -182,7 +187,8 @@ public final class WorkflowModel {
     }
 
     private void start(Mail root, boolean delayed) {
-        if (isDuplicate(root.event().key())) {
+        if (isDuplicate(root.event().key())
+                || (newest().unique() && doubled.contains(root.offset()))) {
             witness.reached(Turn.DUPLICATE);
             return;
         }
@@ -194,6 +200,14 @@ public final class WorkflowModel {
             requireCome(root.event().dueMs());
             line.admit(instance);
         }
+    }
+
+    private void markDuplicate(long offset) {
+        if (!isDuplicate(witness.read(offset).event().key())) {
+            throw new BrokenRule(
+                    Rule.X1_STATES_FOLLOW_RULES, "event " + offset + " is no duplicate");
+        }
+        doubled.add(offset);
     }
 
     private boolean isDuplicate(String key) {
