@@ -5,8 +5,6 @@ import io.hadron.core.pipeline.PipelineEntry.Order;
 import io.hadron.core.pipeline.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.PipelineEntry.PauseChanged;
 import io.hadron.core.pipeline.PipelineOutcome.Refusal;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -99,32 +97,17 @@ final class Orders {
                     && pipeline.keys.isOpen(instance.keyHash, keyCheck)) {
                 return "another instance of its key is open";
             }
-            String broken = stage.isEmpty() ? null : brokenBefore(instance, stage.getAsInt());
-            if (broken != null) {
-                return "the earlier stage " + broken + " is not done; rerun from " + broken;
+            String misfit =
+                    stage.isEmpty()
+                            ? null
+                            : new Reruns(instance, instance.graph).misfit(stage.getAsInt());
+            if (misfit != null) {
+                return misfit;
             }
         }
         return order.isLatest()
                 ? new RevisionChange(instance, instance.graph, pipeline.graph())
                         .misfit(OrderApplier.anew(instance, order, stage))
                 : null;
-    }
-
-    /** A rerun behind a failed stage would repeat nothing but the compensation. */
-    private static @Nullable String brokenBefore(Instance instance, int stage) {
-        Graph graph = instance.graph;
-        BitSet needed = new BitSet();
-        needed.set(stage);
-        String first = null;
-        for (int each : graph.flow.order.reversed()) {
-            StageRun run = instance.runs[each];
-            if (needed.get(each) && each != stage && run != null && run.state.isBroken()) {
-                first = run.spec().name();
-            }
-            if (needed.get(each) && graph.flow.node(each).named().isEmpty()) {
-                Arrays.stream(graph.predecessors(each)).forEach(needed::set);
-            }
-        }
-        return first;
     }
 }

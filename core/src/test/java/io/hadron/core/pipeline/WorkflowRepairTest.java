@@ -23,7 +23,11 @@ class WorkflowRepairTest {
         assertThat(refund.detail().cause()).isEqualTo(new Task.Cause("pick", "no"));
         assertThat(rig.done(refund)).containsExactly("paid0");
         rig.expect(0, "COMPENSATED: DONE SKIPPED DONE FAILED STOPPED DONE");
-        assertThat(rig.give(Order.RERUN, 0, "ship")).endsWith("rerun from pick");
+        assertThat(rig.give(Order.RERUN, 0, "ship"))
+                .endsWith("pick is not done; rerun from charge");
+        assertThat(rig.give(Order.RERUN, 0, "pick"))
+                .isEqualTo("refund may have undone charge; rerun from charge");
+        assertThat(rig.give(Order.RERUN, 0, "charge")).isEmpty();
     }
 
     @Test
