@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 final class PayloadCache {
+    /** Larger loads take turns with those of other partitions. */
+    static final long LARGE_BYTES = 2 << 20;
+
     private static final long MOST_BYTES = 16L << 20;
     private static final long IDLE_MS = 5_000;
     private static final long RETRY_MS = 20;
@@ -42,6 +45,7 @@ final class PayloadCache {
     private final ReadMemory memory;
     private final SequencedMap<Long, ByteBuffer> records = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
+    private long loadingBytes;
     private boolean used;
     private boolean sweeping;
     private boolean closed;
@@ -116,7 +120,32 @@ final class PayloadCache {
      * this method returns.
      */
     void load(List<Blob> blobs, Consumer<Loaded> then) {
-        new Load(blobs, then).run();
+        long size = 0;
+        for (Blob blob : blobs) {
+            size += blob.size();
+        }
+        if (size <= LARGE_BYTES || closed) {
+            new Load(blobs, then).run();
+        } else if (reader.heap().tryLoad(log.sizes().heapBytes(), size)) {
+            long admitted = size;
+            loadingBytes += admitted;
+            new Load(
+                            blobs,
+                            loaded -> {
+                                endLoading(admitted);
+                                then.accept(loaded);
+                            })
+                    .run();
+        } else {
+            log.shard().schedule(RETRY_MS, () -> load(blobs, then));
+        }
+    }
+
+    private void endLoading(long size) {
+        if (!closed) {
+            loadingBytes -= size;
+            reader.heap().loaded(size);
+        }
     }
 
     private final class Load {
@@ -215,6 +244,7 @@ final class PayloadCache {
     }
 
     void close() {
+        endLoading(loadingBytes);
         closed = true;
         while (!records.isEmpty()) {
             evict();

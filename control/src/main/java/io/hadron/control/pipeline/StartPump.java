@@ -80,8 +80,14 @@ final class StartPump implements InputReader.Receiver {
         }
         return problem == null && view != null && isHeld(view)
                 ? "events wait in the stream, because open instances fill their part of the node's heap."
-                        + " Start workers, retry or cancel parked instances, or raise HADRON_HEAP"
+                        + remedy(view)
                 : problem;
+    }
+
+    private static String remedy(PipelineView view) {
+        return view.flowCounts().waiting() > view.counts().open() / 2
+                ? " Most of them are waiting, and still get their events. Raise HADRON_HEAP"
+                : " Start workers, retry or cancel parked instances, or raise HADRON_HEAP";
     }
 
     /**

@@ -12,6 +12,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.StageOpened;
 import io.hadron.proto.wire.TaskPush;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -96,6 +97,11 @@ public final class WorkerChannel {
         }
     }
 
+    private static boolean isLarge(PayloadCache.Loaded loaded) {
+        return loaded.payloads().stream().mapToLong(ByteBuffer::remaining).sum()
+                > PayloadCache.LARGE_BYTES;
+    }
+
     private void goOn() {
         busy = false;
         send();
@@ -115,8 +121,8 @@ public final class WorkerChannel {
                     });
             return;
         }
-        if (worker.pulls() && feed.pendingBytes() > CONGESTED_BYTES) {
-            // All partitions may have read from disk for the same demand.
+        if (feed.pendingBytes() > CONGESTED_BYTES && (worker.pulls() || isLarge(loaded))) {
+            // All partitions may have read from disk for the same connection.
             tasks.reversed().forEach(outgoing::addFirst);
             feed.onWritable(wake);
             return;

@@ -48,6 +48,7 @@ public final class HeapAccount {
     private final AtomicLong replicas = new AtomicLong();
     private final AtomicLong pipelines = new AtomicLong();
     private final AtomicLong unloaded = new AtomicLong();
+    private final AtomicLong loading = new AtomicLong();
     private final Map<Long, Long> byGroup = new ConcurrentHashMap<>();
 
     /** The bytes of one replica. Shard thread only. */
@@ -152,6 +153,17 @@ public final class HeapAccount {
                 part(room(heapBytes, heapBytes)),
                 Math.max(1, part(heapBytes / LIST_SHARE)),
                 used(Use.BACKLOG) < mostBacklog(heapBytes));
+    }
+
+    /** Admits a large read of payloads, if it is the only one or all fit 1/16 of the heap. */
+    public boolean tryLoad(long heapBytes, long bytes) {
+        long before = loading.get();
+        return (before == 0 || before + bytes <= heapBytes / 16)
+                && loading.compareAndSet(before, before + bytes);
+    }
+
+    public void loaded(long bytes) {
+        loading.addAndGet(-bytes);
     }
 
     private static long mostBacklog(long heapBytes) {
