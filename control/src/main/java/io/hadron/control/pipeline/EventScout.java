@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventScout implements InputReader.Receiver {
     /** The rest between two passes is at least this long, and a multiple of the last pass. */
-    private static final long REST_MS = 1_000;
+    private static final long REST_MS = 100;
 
     private static final int REST_FACTOR = 3;
     private static final int MOST_EVENTS = 4_096;
