@@ -26,7 +26,7 @@ class WorkflowRoutesTest {
                 - {name: approval, dependencies: [charge.suspect], await: {types: [approved]}}
                 - {name: pick, after: [approval], each: charge.items, outputs: [{name: box}]}
                 - {name: ship, dependencies: [pick.box]}
-                - {name: refund, onFailure: [ship], dependencies: [charge.items]}
+                - {name: refund, onFailure: [ship]}
             """;
 
     private final Shop shop = Shop.open("", "");

@@ -205,7 +205,7 @@ public final class WorkflowModel {
     private void markDuplicate(long offset) {
         if (!isDuplicate(witness.read(offset).event().key())) {
             throw new BrokenRule(
-                    Rule.X1_STATES_FOLLOW_RULES, "event " + offset + " is no duplicate");
+                    Rule.G1_STATES_FOLLOW_RULES, "event " + offset + " is no duplicate");
         }
         doubled.add(offset);
     }
