@@ -4,7 +4,9 @@ import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TypePattern;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 
 /** The edges and waits of a revision that the rules of workflows follow, by position. */
@@ -38,15 +40,20 @@ final class FlowGraph {
      */
     final List<Integer> waits = new ArrayList<>();
 
-    /** The stages with {@code onFailure}, and those that need an output of a recovering stage. */
+    /**
+     * The stages with {@code onFailure}, and those that need an output of a recovering stage. A
+     * repeated wait is none of them.
+     */
     final BitSet recovering = new BitSet();
 
     private final List<Node> nodes;
+    private final List<List<String>> awaited;
 
     FlowGraph(PipelineSpec spec, int[][] predecessors) {
         isWorkflow = spec.isWorkflow();
         findsByKey = spec.findsByKey();
         nodes = spec.stages().stream().map(stage -> nodeOf(spec, stage)).toList();
+        awaited = spec.stages().stream().map(FlowGraph::typesOf).toList();
         BitSet seen = new BitSet();
         for (int stage = 0; stage < nodes.size(); stage++) {
             visit(stage, predecessors, seen);
@@ -56,8 +63,12 @@ final class FlowGraph {
         }
     }
 
+    private static List<String> typesOf(StageSpec stage) {
+        return stage.await() == null ? List.of() : stage.await().types();
+    }
+
     private static Node nodeOf(PipelineSpec spec, StageSpec stage) {
-        List<String> types = stage.await() == null ? List.of() : stage.await().types();
+
         List<Integer> handlers =
                 spec.stages().stream()
                         .filter(other -> other.onFailure().contains(stage.name()))
@@ -68,7 +79,7 @@ final class FlowGraph {
                 stage.needs().stream().map(needed -> source(spec, needed)).toList(),
                 stage.onFailure().stream().map(spec::stageIndex).toList(),
                 handlers,
-                types.stream().map(TypePattern::parse).toList(),
+                typesOf(stage).stream().map(TypePattern::parse).toList(),
                 stage.outputs().stream().anyMatch(StageSpec.Output::many));
     }
 
@@ -86,10 +97,27 @@ final class FlowGraph {
             visit(earlier, predecessors, seen);
         }
         order.add(stage);
-        recovering.set(
-                stage,
+        boolean followsFailure =
                 !node(stage).named.isEmpty()
-                        || node(stage).needs.stream().anyMatch(need -> recovering.get(need.stage)));
+                        || node(stage).needs.stream().anyMatch(need -> recovering.get(need.stage));
+        recovering.set(stage, followsFailure && !repeatsWait(stage, predecessors));
+    }
+
+    /**
+     * Tells whether an ordinary wait before the stage has one of its types. The stage then resumes
+     * the work, as after a reminder.
+     */
+    private boolean repeatsWait(int stage, int[][] predecessors) {
+        List<String> types = awaited.get(stage);
+        BitSet past = new BitSet();
+        for (int other : order.reversed()) {
+            if (other == stage || past.get(other)) {
+                Arrays.stream(predecessors[other]).forEach(past::set);
+            }
+        }
+        return past.stream()
+                .anyMatch(other ->
+                        !recovering.get(other) && !Collections.disjoint(types, awaited.get(other)));
     }
 
     Node node(int stage) {

@@ -71,6 +71,10 @@ final class Outlook {
         if (graph.node(stage).needs().stream().anyMatch(this::isLeftOut)) {
             return State.SKIPPED;
         }
+        return ready(stage);
+    }
+
+    private State ready(int stage) {
         return instance.cancels(stage) ? State.STOPPED : State.READY;
     }
 
@@ -94,7 +98,9 @@ final class Outlook {
                 instance.graph.stage(stage).each() != null
                         ? isPresent(needs.getLast())
                         : needs.isEmpty() || needs.stream().anyMatch(this::isPresent);
-        return hasInputs && needs.stream().noneMatch(this::isLeftOut) ? State.READY : State.SKIPPED;
+        return hasInputs && needs.stream().noneMatch(this::isLeftOut)
+                ? ready(stage)
+                : State.SKIPPED;
     }
 
     private boolean isCalled(int stage) {

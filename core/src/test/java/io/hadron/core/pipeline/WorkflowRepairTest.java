@@ -66,6 +66,22 @@ class WorkflowRepairTest {
     }
 
     @Test
+    void aCancellationEndsTheWaitAfterAReminder() {
+        FlowRig rig =
+                new FlowRig(
+                        "first await=ok",
+                        "remind on=first out=sent",
+                        "again needs=remind.sent await=ok",
+                        "pay needs=again.event");
+        rig.trigger(1);
+        rig.pass(FlowRig.WAIT_MS);
+        rig.run("remind", 1);
+        rig.give(Order.COMPENSATE, 0, "");
+        rig.send(1, "ok", 0);
+        rig.expect(0, "CANCELLED: FAILED DONE STOPPED STOPPED");
+    }
+
+    @Test
     void aShipmentThatWasUnderWayIsNotRefunded() {
         FlowRig rig = new FlowRig("ship", "refund on=ship");
         rig.trigger(1);

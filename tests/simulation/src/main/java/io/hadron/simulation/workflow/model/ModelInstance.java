@@ -83,8 +83,19 @@ public final class ModelInstance {
     }
 
     boolean recovers(StageSpec stage) {
-        return !stage.onFailure().isEmpty()
-                || stage.needs().stream().anyMatch(need -> recovers(stage(need.stage())));
+        return (!stage.onFailure().isEmpty()
+                        || stage.needs().stream().anyMatch(need -> recovers(stage(need.stage()))))
+                && !(stage.awaitsEvent() && repeatsWait(stage));
+    }
+
+    private boolean repeatsWait(StageSpec wait) {
+        List<String> past = new ArrayList<>();
+        wait.predecessors().forEach(name -> addPast(name, past));
+        List<String> types = ModelWaits.types(spec(), wait.name());
+        return past.stream()
+                .anyMatch(name ->
+                        ModelWaits.types(spec(), name).stream().anyMatch(types::contains)
+                                && !recovers(stage(name)));
     }
 
     /** Tells whether a cancellation has stopped the stage, or will stop it. */

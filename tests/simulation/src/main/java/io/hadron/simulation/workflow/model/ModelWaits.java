@@ -218,7 +218,7 @@ public final class ModelWaits {
         }
     }
 
-    private static List<String> types(PipelineSpec spec, String name) {
+    static List<String> types(PipelineSpec spec, String name) {
         int index = spec.stageIndex(name);
         StageSpec.Await await = index < 0 ? null : spec.stages().get(index).await();
         return await == null ? List.of() : await.types();
