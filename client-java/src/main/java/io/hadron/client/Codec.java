@@ -2,6 +2,7 @@ package io.hadron.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.function.Function;
@@ -62,6 +63,18 @@ public interface Codec<T> {
      * @param mapper an {@code ObjectMapper} of Jackson 2 or 3
      */
     static <T> Codec<T> json(Class<T> type, Object mapper) {
+        return new JacksonCodec<>(type, mapper);
+    }
+
+    /**
+     * As {@link #json(Class)}, for a generic type. The caller must choose the matching {@code T}.
+     */
+    static <T> Codec<T> json(Type type) {
+        return json(type, JacksonCodec.newMapper());
+    }
+
+    /** As {@link #json(Class, Object)}, for a generic type such as {@code Map<String, Order>}. */
+    static <T> Codec<T> json(Type type, Object mapper) {
         return new JacksonCodec<>(type, mapper);
     }
 }

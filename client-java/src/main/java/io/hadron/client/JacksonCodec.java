@@ -1,26 +1,61 @@
 package io.hadron.client;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.Map;
 
 /** Calls Jackson by reflection: versions 2 and 3 have the same methods in different packages. */
 final class JacksonCodec<T> implements Codec<T> {
     private static final String JACKSON_2 = "com.fasterxml.jackson.databind.";
 
-    private final Class<T> type;
+    private final Type type;
     private final Object mapper;
+
+    /** A class, or Jackson's form of a generic type. */
+    private final Object target;
+
+    private final Object writer;
     private final Method write;
     private final Method read;
 
-    JacksonCodec(Class<T> type, Object mapper) {
+    JacksonCodec(Type type, Object mapper) {
         this.type = type;
         this.mapper = mapper;
         try {
-            write = mapper.getClass().getMethod("writeValueAsBytes", Object.class);
-            read = mapper.getClass().getMethod("readValue", byte[].class, Class.class);
+            Class<?> api = mapper.getClass();
+            Class<?> form = Class.class;
+            if (type instanceof Class) {
+                target = type;
+            } else {
+                Method construct = api.getMethod("constructType", Type.class);
+                form = construct.getReturnType();
+                target = call(construct, mapper, type);
+            }
+            writer =
+                    isWrittenAsDeclared(type)
+                            ? call(api.getMethod("writerFor", form), mapper, target)
+                            : mapper;
+            write = writer.getClass().getMethod("writeValueAsBytes", Object.class);
+            read = api.getMethod("readValue", byte[].class, form);
         } catch (NoSuchMethodException e) {
             throw new IllegalArgumentException(
                     mapper.getClass() + " is not an ObjectMapper of Jackson", e);
         }
+    }
+
+    /**
+     * Elements get their type ids only from the declared type, but a subclass would lose its
+     * fields.
+     */
+    private static boolean isWrittenAsDeclared(Type type) {
+        return type instanceof ParameterizedType generic
+                && generic.getRawType() instanceof Class<?> raw
+                && (Modifier.isFinal(raw.getModifiers())
+                        || Map.class.isAssignableFrom(raw)
+                        || Collection.class.isAssignableFrom(raw));
     }
 
     static Object newMapper() {
@@ -59,18 +94,18 @@ final class JacksonCodec<T> implements Codec<T> {
 
     @Override
     public byte[] encode(T value) {
-        return (byte[]) call(write, value);
+        return (byte[]) call(write, writer, value);
     }
 
     @Override
     @SuppressWarnings("unchecked") // Class.cast refuses the boxes of primitive types
     public T decode(byte[] bytes) {
-        return (T) call(read, bytes, type);
+        return (T) call(read, mapper, bytes, target);
     }
 
-    private Object call(Method method, Object... arguments) {
+    private Object call(Method method, Object receiver, Object... arguments) {
         try {
-            Object result = method.invoke(mapper, arguments);
+            Object result = method.invoke(receiver, arguments);
             if (result == null) {
                 throw new IllegalArgumentException("the value is the JSON null");
             }
@@ -80,7 +115,8 @@ final class JacksonCodec<T> implements Codec<T> {
                 throw fatal;
             }
             throw new IllegalArgumentException(
-                    "cannot convert between JSON and " + type.getName() + ": " + e.getCause(), e);
+                    "cannot convert between JSON and " + type.getTypeName() + ": " + e.getCause(),
+                    e);
         }
     }
 }

@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
  * <p>A parameter without an annotation takes the instance's event, the {@link StageTask}, or its
  * {@link StageTask.Cause}. The others have {@link StageInput}, {@link StageItem} or {@link
  * StageIndex}. A record arrives as {@link Message}, {@code byte[]}, {@code String} or a class read
- * from JSON. A task whose records cannot be read is rejected.
+ * from JSON. A record that cannot be read fails the attempt.
  *
  * <p>The method returns nothing, one {@linkplain StageOutput output}, a record with {@link
  * StageOutputs}, or a {@link StageOutcome}. An exception fails the attempt. Texts may have

@@ -20,7 +20,7 @@ final class ListenerMethod implements Handler {
     private final BeanMethod method;
     private final List<Function<Message, @Nullable Object>> arguments = new ArrayList<>();
 
-    ListenerMethod(Object bean, Method declared, Function<Class<?>, Codec<?>> json) {
+    ListenerMethod(Object bean, Method declared, Function<Type, Codec<?>> json) {
         // A future would be acked before its work is done.
         if (declared.getReturnType() != void.class
                 && !Outcome.class.isAssignableFrom(declared.getReturnType())) {

@@ -1,12 +1,15 @@
 package io.hadron.spring;
 
 import io.hadron.client.Codec;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.List;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
@@ -27,11 +30,11 @@ final class Mappers {
     }
 
     /**
-     * Returns the codec for a class.
+     * Returns the codec for a type.
      *
      * @param named the bean that the annotation names; empty = none
      */
-    Codec<?> codec(Class<?> type, String named) {
+    Codec<?> codec(Type type, String named) {
         if (!named.isEmpty()) {
             return Codec.json(type, context.getBean(named));
         }
@@ -51,7 +54,7 @@ final class Mappers {
                     "A "
                             + user
                             + " reads "
-                            + type.getName()
+                            + type.getTypeName()
                             + " with the mapper of Jackson 3, not with "
                             + names(two)
                             + " of Jackson 2. To choose, "
@@ -99,7 +102,13 @@ final class Mappers {
     }
 
     /** Each version of Jackson ignores the other's naming strategy, and leaves the fields empty. */
-    private void checkAnnotations(Class<?> type, String used, String other) {
+    private void checkAnnotations(Type whole, String used, String other) {
+        if (whole instanceof ParameterizedType generic) {
+            for (Type argument : generic.getActualTypeArguments()) {
+                checkAnnotations(argument, used, other);
+            }
+        }
+        Class<?> type = ResolvableType.forType(whole).toClass();
         String naming = "annotation.JsonNaming";
         Class<?> element = type.isArray() ? type.getComponentType() : type;
         MergedAnnotations all =

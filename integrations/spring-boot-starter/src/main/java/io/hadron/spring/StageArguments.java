@@ -3,11 +3,13 @@ package io.hadron.spring;
 import io.hadron.client.Codec;
 import io.hadron.client.Message;
 import io.hadron.client.StageTask;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -17,21 +19,6 @@ import org.springframework.core.annotation.AnnotatedMethod;
 
 /** Makes the arguments of a stage method from a task. */
 final class StageArguments {
-    /** A record of the task cannot be converted. */
-    static final class Unreadable extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        Unreadable(String subject, Class<?> type, IllegalArgumentException cause) {
-            super(
-                    subject
-                            + " cannot be read as "
-                            + type.getSimpleName()
-                            + ": "
-                            + NestedExceptionUtils.getMostSpecificCause(cause).getMessage(),
-                    cause);
-        }
-    }
-
     private interface Argument {
         @Nullable Object of(StageTask task);
     }
@@ -41,13 +28,12 @@ final class StageArguments {
     }
 
     private final BeanMethod method;
-    private final Function<Class<?>, Codec<?>> json;
+    private final Function<Type, Codec<?>> json;
     private final UnaryOperator<String> texts;
     private final List<Argument> arguments = new ArrayList<>();
     private boolean readsEvent;
 
-    StageArguments(
-            BeanMethod method, Function<Class<?>, Codec<?>> json, UnaryOperator<String> texts) {
+    StageArguments(BeanMethod method, Function<Type, Codec<?>> json, UnaryOperator<String> texts) {
         this.method = method;
         this.json = json;
         this.texts = texts;
@@ -91,10 +77,10 @@ final class StageArguments {
                     "Add @StageInput(\"stage.output\"), or use an array for a JSON array.");
         }
         if (item) {
-            Reader reader = reader(shape.element(), nullable);
+            Reader reader = reader(shape, nullable);
             return task -> reader.read("the item", withItem(task).item());
         }
-        return unmarked(shape.element(), nullable);
+        return unmarked(shape, nullable);
     }
 
     private Argument index(Class<?> type) {
@@ -111,7 +97,8 @@ final class StageArguments {
         return task;
     }
 
-    private Argument unmarked(Class<?> type, boolean nullable) {
+    private Argument unmarked(ValueShape shape, boolean nullable) {
+        Class<?> type = shape.element();
         if (type == StageTask.class) {
             return task -> task;
         }
@@ -121,7 +108,7 @@ final class StageArguments {
                             .orElseThrow(() ->
                                     mismatch("takes a Cause, but the stage has no 'onFailure'"));
         }
-        Reader reader = reader(type, nullable);
+        Reader reader = reader(shape, nullable);
         if (type != Message.class) {
             // A lenient mapper would read the event into any class, and leave the fields empty.
             if (readsEvent) {
@@ -139,7 +126,7 @@ final class StageArguments {
             throw method.unfit(
                     "has the malformed input '" + name + "'", "Write it as stage.output.");
         }
-        Reader reader = reader(shape.element(), nullable && !shape.list());
+        Reader reader = reader(shape, nullable && !shape.list());
         return task -> {
             Message single = task.inputs().get(name);
             List<Message> list = task.inputLists().get(name);
@@ -156,7 +143,7 @@ final class StageArguments {
                             ? reader.read(name, task.input(name))
                             : IntStream.range(0, list.size())
                                     .mapToObj(i -> reader.read(name + "[" + i + "]", list.get(i)))
-                                    .toList();
+                                    .collect(Collectors.toCollection(ArrayList::new));
             return shape.optional() ? Optional.ofNullable(value) : value;
         };
     }
@@ -171,18 +158,25 @@ final class StageArguments {
         }
     }
 
-    private Reader reader(Class<?> type, boolean nullable) {
+    private Reader reader(ValueShape shape, boolean nullable) {
+        Class<?> type = shape.element();
         if (type != Message.class && Values.isOfClient(type)) {
             throw method.unfit(
                     "cannot read a record as " + type.getSimpleName(),
                     "Take a Message, a byte[], a String or a class of your own.");
         }
-        Function<Message, @Nullable Object> values = Values.reader(type, nullable, json);
+        Function<Message, @Nullable Object> values = Values.reader(shape.type(), nullable, json);
         return (subject, message) -> {
             try {
                 return values.apply(message);
             } catch (IllegalArgumentException e) {
-                throw new Unreadable(subject, type, e);
+                throw new IllegalArgumentException(
+                        subject
+                                + " cannot be read as "
+                                + type.getSimpleName()
+                                + ": "
+                                + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),
+                        e);
             }
         };
     }

@@ -7,6 +7,7 @@ import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,13 +43,12 @@ final class StageResults {
     }
 
     private final BeanMethod method;
-    private final Function<Class<?>, Codec<?>> json;
+    private final Function<Type, Codec<?>> json;
     private final UnaryOperator<String> texts;
     private final List<Part> parts = new ArrayList<>();
     private final boolean returnsOutcome;
 
-    StageResults(
-            BeanMethod method, Function<Class<?>, Codec<?>> json, UnaryOperator<String> texts) {
+    StageResults(BeanMethod method, Function<Type, Codec<?>> json, UnaryOperator<String> texts) {
         this.method = method;
         this.json = json;
         this.texts = texts;
@@ -99,7 +99,7 @@ final class StageResults {
         boolean omissible =
                 shape.optional()
                         || Values.returnsNullable(accessor == null ? method.declared() : accessor);
-        Writer writer = writer(shape.element(), mark == null ? "" : texts.apply(mark.type()));
+        Writer writer = writer(shape.type(), mark == null ? "" : texts.apply(mark.type()));
         parts.add(new Part(name, shape, omissible, accessor, writer));
     }
 
@@ -119,7 +119,7 @@ final class StageResults {
         }
     }
 
-    private Writer writer(Class<?> type, String eventType) {
+    private Writer writer(Type type, String eventType) {
         if (type == Event.class) {
             if (!eventType.isEmpty()) {
                 throw method.unfit(
@@ -140,7 +140,7 @@ final class StageResults {
                         .key(root.key());
     }
 
-    private static String contentType(Class<?> type) {
+    private static String contentType(Type type) {
         if (type == byte[].class) {
             return "application/octet-stream";
         }

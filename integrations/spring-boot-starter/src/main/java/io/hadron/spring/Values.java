@@ -5,6 +5,7 @@ import io.hadron.client.Message;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ final class Values {
 
     private Values() {}
 
-    static Codec<?> codec(Class<?> type, Function<Class<?>, Codec<?>> json) {
+    static Codec<?> codec(Type type, Function<Type, Codec<?>> json) {
         if (type == byte[].class) {
             return Codec.<byte[]>of(bytes -> bytes, bytes -> bytes);
         }
@@ -25,8 +26,8 @@ final class Values {
 
     /** Returns a function that throws {@link IllegalArgumentException} for an unreadable value. */
     static Function<Message, @Nullable Object> reader(
-            Class<?> type, boolean nullable, Function<Class<?>, Codec<?>> json) {
-        if (Message.class.isAssignableFrom(type)) {
+            Type type, boolean nullable, Function<Type, Codec<?>> json) {
+        if (type instanceof Class<?> plain && Message.class.isAssignableFrom(plain)) {
             return message -> message;
         }
         Codec<?> codec = codec(type, json);

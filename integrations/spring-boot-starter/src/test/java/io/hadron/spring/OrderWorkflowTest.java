@@ -235,14 +235,16 @@ class OrderWorkflowTest {
     }
 
     @Test
-    void anUnreadableOrderIsParkedAtOnce() {
-        InstanceInfo parked =
-                instance(publish(Event.ofType("order.created", "<order/>").key("xml")));
+    void anUnreadableOrderIsParkedAfterItsAttempts() {
+        var id = publish(Event.ofType("order.created", "<order/>").key("xml"));
+        assertThat(instance(id).state()).isEqualTo("RUNNING");
+        hadron.advance(Duration.ofMinutes(10));
+        InstanceInfo parked = instance(id);
 
         assertThat(parked.state()).isEqualTo("PARKED");
         assertThat(parked.timeline().toString())
                 .contains("the event cannot be read as Order: Unexpected character");
-        assertThat(calls("fraud", "reject")).isOne();
+        assertThat(calls("fraud", "exception")).isEqualTo(10);
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.hadron.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hadron.client.Codec;
 import io.hadron.client.Delivery;
@@ -15,10 +17,12 @@ import io.hadron.client.StageTask;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +54,11 @@ class StageMethodTest {
 
         Object anything();
 
-        Map<String, String> map();
+        Map<String, Event> map();
+
+        Callable<String> lazy();
+
+        void erased(List<String>[] lists);
 
         OptionalInt primitive();
 
@@ -83,6 +91,21 @@ class StageMethodTest {
 
     interface Join<T> {
         T join(@StageInput("s.list") List<? extends T> all);
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+    @JsonSubTypes(@JsonSubTypes.Type(value = Car.class, name = "car"))
+    interface Vehicle {}
+
+    record Car(int seats) implements Vehicle {}
+
+    record Box<T>(T value) {}
+
+    static class Last<T> {
+        Map<String, T> last(@StageInput("s.list") List<Box<? extends T>> all) {
+            Collections.reverse(all);
+            return Map.of("last", all.get(0).value());
+        }
     }
 
     static class Fit implements Join<Integer> {
@@ -191,6 +214,8 @@ class StageMethodTest {
         "future, Wait for its result",
         "detached, Remove @Async",
         "anything, cannot convert the type",
+        "lazy, cannot convert the type",
+        "erased, cannot convert the type",
         "map, cannot convert the type",
         "primitive, cannot convert the type",
         "ofListener, cannot write Outcome",
@@ -285,16 +310,23 @@ class StageMethodTest {
     }
 
     @Test
-    void onlyAFailedConversionRejectsTheTask() throws Exception {
-        assertRejected(
-                call("join", giving(TASK, "a").inputList("s.list", events("1", "x"))),
-                "s.list[1] cannot be read as Integer");
-        assertRejected(call("item", TASK.item(0, Event.tombstone("k"))), "@Nullable");
-        assertThat(bean.calls).isEmpty();
-        assertThatThrownBy(() -> call("throwing", TASK)).hasMessage("of the method");
+    void genericValuesKeepTheirTypeArguments() throws Exception {
+        String car = "{\"@type\":\"car\",\"seats\":2}";
+        StageTask task =
+                giving(TASK, "a").inputList("s.list", events("{}", "{\"value\":" + car + "}"));
+
+        assertThat(outputs(method(new Last<Vehicle>() {}, Last.class, "last").handle(task)))
+                .containsExactly("a k={\"last\":" + car + "}");
     }
 
-    private static void assertRejected(StageOutcome outcome, String reason) {
-        assertThat(outcome).isInstanceOf(StageOutcome.Reject.class).asString().contains(reason);
+    @Test
+    void anUnreadableRecordFailsOnlyTheAttempt() {
+        assertThatThrownBy(
+                        () -> call("join", giving(TASK, "a").inputList("s.list", events("1", "x"))))
+                .hasMessageContaining("s.list[1] cannot be read as Integer");
+        assertThatThrownBy(() -> call("item", TASK.item(0, Event.tombstone("k"))))
+                .hasMessageContaining("@Nullable");
+        assertThat(bean.calls).isEmpty();
+        assertThatThrownBy(() -> call("throwing", TASK)).hasMessage("of the method");
     }
 }
