@@ -1,5 +1,7 @@
 package io.hadron.worker.program;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.operations.Json;
 import io.hadron.operations.data.LineReader;
 import io.hadron.operations.data.Utf8;
 import java.io.ByteArrayOutputStream;
@@ -145,11 +147,29 @@ public final class Program implements AutoCloseable {
 
     /** Writes to the program in the background. With {@code last}, its input ends afterwards. */
     public void write(byte[] bytes, boolean last) {
+        send(out -> out.write(bytes), last);
+    }
+
+    /** As {@link #write}. The line is not built in memory, since a join may have 16 MiB. */
+    void writeLine(JsonNode json, boolean last) {
+        send(
+                out -> {
+                    Json.write(json, out);
+                    out.write('\n');
+                },
+                last);
+    }
+
+    private interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private void send(Content content, boolean last) {
         lastError = lines.isEmpty() && !last ? "" : lastError;
         writes.incrementAndGet();
         input.execute(() -> {
             try {
-                process.getOutputStream().write(bytes);
+                content.writeTo(process.getOutputStream());
                 process.getOutputStream().flush();
                 if (last) {
                     process.getOutputStream().close();

@@ -5,10 +5,8 @@ import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.core.model.StageSpec;
-import io.hadron.operations.Json;
 import io.hadron.operations.pipeline.TaskLines;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Queue;
@@ -131,8 +129,7 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
     private Result run(Program program, StageTask task)
             throws InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + task.timeout().plus(SLACK).toNanos();
-        program.write(
-                (Json.compact(lines.task(task)) + "\n").getBytes(StandardCharsets.UTF_8), !kept);
+        program.writeLine(lines.task(task), !kept);
         StageOutcome outcome = null;
         for (String line = program.next(deadline); line != null; line = program.next(deadline)) {
             if (line.isBlank()) {
