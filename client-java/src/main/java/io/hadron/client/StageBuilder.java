@@ -4,7 +4,8 @@ package io.hadron.client;
 public interface StageBuilder {
     /**
      * Sets the number of handlers that run at the same time; the default is 16. The worker also
-     * holds up to this many waiting tasks of each partition.
+     * holds up to this many waiting tasks of each partition. Large tasks may run fewer at a time:
+     * all workers of a process share a quarter of the heap for them.
      *
      * @param tasks 1 to 4,096
      */

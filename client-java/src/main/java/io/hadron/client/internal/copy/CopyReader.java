@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads one partition for a copy, and follows its leader. Runs on the event loop. */
 public final class CopyReader implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int LARGE_BYTES = 2 << 20;
 
     private final Lane lane;
     private final StreamName stream;
@@ -185,7 +186,7 @@ public final class CopyReader implements AutoCloseable {
 
         @Override
         public boolean admitsLarge(int frameBytes) {
-            if (isCurrent() && !listener.admits(frameBytes)) {
+            if (frameBytes > LARGE_BYTES && isCurrent() && !listener.admits(frameBytes)) {
                 close();
             }
             return isCurrent();

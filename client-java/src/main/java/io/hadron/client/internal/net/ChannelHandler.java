@@ -14,7 +14,7 @@ public interface ChannelHandler {
         return true;
     }
 
-    /** As {@link #admits}, for pushes above 2 MiB to a client that skips no frames. */
+    /** As {@link #admits}, for pushes above 128 KiB to a client that skips no frames. */
     default boolean admitsLarge(int frameBytes) {
         return true;
     }

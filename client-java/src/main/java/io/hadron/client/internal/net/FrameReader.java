@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameReader {
     private static final int PROBE_BYTES = 4 << 20;
     private static final int UNSCREENED_BYTES = 8 << 10;
-    private static final int LARGE_BYTES = 2 << 20;
+    private static final int LARGE_BYTES = 128 << 10;
 
     /** Receives complete frames. */
     interface FrameSink {

@@ -208,11 +208,21 @@ final class ReceivedTask implements StageTask {
     }
 
     void giveBack() {
-        send(report(TaskReportKind.TASK_RETURN), refusal -> {});
+        giveBack(() -> {});
     }
 
-    void end(StageOutcome outcome) {
-        end(outcome, this::answered);
+    void giveBack(Runnable onAnswer) {
+        send(report(TaskReportKind.TASK_RETURN), refusal -> onAnswer.run());
+    }
+
+    /** Reports the outcome. A refusal goes to the worker's listener. */
+    void finish(StageOutcome outcome, Runnable onAnswer) {
+        end(
+                outcome,
+                refusal -> {
+                    onAnswer.run();
+                    answered(refusal);
+                });
     }
 
     /**
@@ -241,7 +251,7 @@ final class ReceivedTask implements StageTask {
             done.notices()
                     .forEach(notice ->
                             TopicRules.check(settings.lane(), notice.topic(), notice.event()));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             answer.accept(Calls.errorOf(e));
             String reason =
                     e instanceof HadronException known

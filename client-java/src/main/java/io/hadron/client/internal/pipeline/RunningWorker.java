@@ -24,6 +24,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Runs a handler for the tasks of a stage. Thread-safe. */
@@ -44,6 +45,9 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     private final AtomicBoolean closing = new AtomicBoolean();
     private final StageChannels channels;
     private final Set<TimedTask> running = ConcurrentHashMap.newKeySet();
+    private final TaskMemory<StageSession> memory =
+            new TaskMemory<>(TaskMemory.Budget.OF_PROCESS, System::nanoTime);
+    private final AtomicBoolean lackedMemory = new AtomicBoolean();
     private volatile boolean hurried;
 
     RunningWorker(StageSettings settings, StageHandler handler, Consumer<RunningWorker> onClose) {
@@ -88,6 +92,7 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
                                 + " threads; give its calls a time limit, or restart the process");
             }
         }
+        memory.recall();
         if (!ended.isDone()) {
             lane.later(WATCH_MS, this::watch);
         }
@@ -112,21 +117,51 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     }
 
     @Override
-    public void run(StageSession from, List<ReceivedTask> tasks) {
-        tasks.forEach(this::queue);
+    public boolean admits(StageSession from, int frameBytes) {
+        return !from.isEnded() && memory.admits(from, frameBytes);
     }
 
-    private void queue(ReceivedTask task) {
+    @Override
+    public void ended(StageSession session) {
+        memory.ended(session);
+    }
+
+    @Override
+    public void run(StageSession from, List<ReceivedTask> tasks) {
+        TaskMemory.Push push = memory.arrived(from);
+        if (!push.admitted()) {
+            memory.defer(from, push, () -> tasks.forEach(ReceivedTask::giveBack));
+            if (!closing.get() && !lackedMemory.getAndSet(true)) {
+                lane.notices()
+                        .tell(
+                                "large tasks of "
+                                        + settings
+                                        + " wait for memory, and are sent twice; raise the heap to run more of them at a time");
+            }
+            return;
+        }
+        // The tasks share the bytes of their frame, and a report keeps its task until the answer.
+        AtomicInteger open = new AtomicInteger(tasks.size());
+        Runnable onAnswer =
+                () -> {
+                    if (push.bytes() > 0 && open.decrementAndGet() == 0) {
+                        memory.release(push);
+                    }
+                };
+        tasks.forEach(task -> queue(task, onAnswer));
+    }
+
+    private void queue(ReceivedTask task, Runnable onAnswer) {
         try {
-            handlers.execute(() -> handle(task));
+            handlers.execute(() -> handle(task, onAnswer));
         } catch (RejectedExecutionException e) {
-            task.giveBack();
+            task.giveBack(onAnswer);
         }
     }
 
-    private void handle(ReceivedTask task) {
+    private void handle(ReceivedTask task, Runnable onAnswer) {
         if (closing.get() || !task.take()) {
-            task.giveBack();
+            task.giveBack(onAnswer);
             return;
         }
         StageOutcome outcome;
@@ -155,7 +190,7 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
             running.remove(timed);
             inHandler.remove();
         }
-        task.end(outcome);
+        task.finish(outcome, onAnswer);
     }
 
     @Override
@@ -206,6 +241,7 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     private void shutDown(boolean patient) {
         try {
             channels.drain();
+            memory.close();
             handlers.shutdown();
             List<Runnable> waiting = new ArrayList<>();
             handlers.getQueue().drainTo(waiting);

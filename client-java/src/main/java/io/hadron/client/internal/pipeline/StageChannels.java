@@ -34,11 +34,11 @@ final class StageChannels {
             return false;
         }
 
-        default boolean admits(StageSession from, int frameBytes) {
-            return true;
-        }
+        boolean admits(StageSession from, int frameBytes);
 
         default void opened(StageSession session, boolean nodePulls) {}
+
+        default void ended(StageSession session) {}
 
         /** The pipeline or the stage is missing. The channels go on trying. */
         default void refused(HadronException why) {}

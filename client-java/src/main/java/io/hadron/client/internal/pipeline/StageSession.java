@@ -133,6 +133,11 @@ final class StageSession implements ChannelHandler {
     }
 
     @Override
+    public boolean admitsLarge(int frameBytes) {
+        return worker.owner.pulls() || admits(frameBytes);
+    }
+
+    @Override
     public void pushed(Frame frame) throws FrameException {
         TaskPush push = frame.header(TaskPush.parser());
         ByteBuffer payload = SingleRecords.payload(frame);
@@ -315,6 +320,7 @@ final class StageSession implements ChannelHandler {
         if (!isEnded()) {
             endedWith = why;
             flush();
+            worker.owner.ended(this);
             onEnd.accept(this, why);
         }
     }

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 /** Works on a stage, except while the connector is paused or memory is low. */
 public final class StageService extends PausableService {
     private static final int MAX_IN_FLIGHT = 4_096;
-    private static final int MAX_INPUT_BYTES = 1 << 20;
+
+    /** Sizes the window. The client bounds the bytes of larger tasks, such as joins. */
+    private static final int EVENT_BYTES = 1 << 20;
 
     private final WorkSpec spec;
     private final Attempts attempts;
@@ -87,7 +89,7 @@ public final class StageService extends PausableService {
                         .mapToDouble(each -> each.spec().rate())
                         .filter(each -> each > 0)
                         .reduce(MAX_IN_FLIGHT, Math::min);
-        return scope.window(Math.min(spec.parallel(), (int) Math.ceil(rate)), MAX_INPUT_BYTES);
+        return scope.window(Math.min(spec.parallel(), (int) Math.ceil(rate)), EVENT_BYTES);
     }
 
     @Override
