@@ -184,6 +184,8 @@ final class LeaderProgress {
         long proven = shared < log.lowMark() ? report.endOffset() : shared;
         quorum.checkForLoss(peer, proven, report.terms().lastTerm());
         pusher.begin(peer, shared);
+        // An ack may have overtaken the report, and an idle log brings no further one.
+        quorum.learn(peer);
     }
 
     void acked(NodeId from, EntriesAck ack) {

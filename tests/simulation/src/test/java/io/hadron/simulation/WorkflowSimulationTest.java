@@ -32,6 +32,12 @@ class WorkflowSimulationTest {
     }
 
     @Test
+    void aLearnerWhoseAckOvertakesItsReportBecomesAReplica() {
+        assertThat(Simulation.run(SimulationOptions.seed(18559).withWorkflows()).problems())
+                .isEmpty();
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 1; seed <= 5; seed++) {
             var options = SimulationOptions.seed(seed).withWorkflows();
