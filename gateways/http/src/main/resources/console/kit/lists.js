@@ -52,9 +52,9 @@ export function NameLink({ of: { namespace, name }, href }) {
   return html`<a class="list-name" href=${href} tabindex="-1"><span>${namespace}/</span>${name}</a>`;
 }
 
-/** @param {{noun: string, rows?: unknown[]}} props */
-export function NameSearch({ noun, rows }) {
-  const [search, setSearch] = useParam('search');
+/** @param {{noun: string, rows?: unknown[], param?: string}} props */
+export function NameSearch({ noun, rows, param = 'search' }) {
+  const [search, setSearch] = useParam(param);
   return html`
     <${Toolbar}>
       <${Search} value=${search} onChange=${setSearch} placeholder="Search ${noun}s" />
@@ -62,10 +62,11 @@ export function NameSearch({ noun, rows }) {
     <//>`;
 }
 
-export function NoSuchName() {
+/** @param {{param?: string}} props */
+export function NoSuchName({ param = 'search' }) {
   return html`
     <${Empty} icon="search" text="No name matches."
-      action=${html`<${Button} onClick=${() => setParams({ search: null })}>Clear the search<//>`} />`;
+      action=${html`<${Button} onClick=${() => setParams({ [param]: null })}>Clear the search<//>`} />`;
 }
 
 /**

@@ -42,7 +42,7 @@ const COLUMNS = [
 ];
 
 export default function PipelinesPage() {
-  const [search] = useParam('search');
+  const [search] = useParam('q');
   /** @type {import('../../kit/poll.js').Loaded<Pipeline[]>} */
   const { data, error } = usePoll('/pipelines', { namespace: useNamespace() });
   const rows = data && matching(data, search);
@@ -53,12 +53,12 @@ export default function PipelinesPage() {
   const empty = none
     ? html`<${Empty} icon="workflow" text="No pipelines yet. Declare one, or watch the demo."
         action=${create} command="hadron demo pipeline --keep" />`
-    : html`<${NoSuchName} />`;
+    : html`<${NoSuchName} param="q" />`;
   const actions = html`<${Button} icon="search" href=${href('/find')}>Find a key<//>${create}`;
 
   return html`
     <${Page} title="Pipelines" actions=${!none && actions}>
-      ${!none && html`<${NameSearch} noun="pipeline" rows=${rows} />`}
+      ${!none && html`<${NameSearch} noun="pipeline" param="q" rows=${rows} />`}
       <${Table} label="Pipelines" columns=${COLUMNS} rows=${rows} error=${error} empty=${empty}
         rowKey=${fullName} href=${linkTo} />
     <//>`;
