@@ -93,9 +93,9 @@ public interface Admin {
     /**
      * Returns the objects that match. An empty argument matches everything.
      *
-     * @param kind Namespace, Stream, Group, Pipeline, Connector, Job, Account, Plugin, Link, Role
-     *     or Issuer. Roles and issuers are returned only if their kind is named, whatever the
-     *     namespace
+     * @param kind Namespace, Stream, Group, Pipeline, Schedule, Connector, Job, Account, Plugin,
+     *     Link, Role or Issuer. Roles and issuers are returned only if their kind is named,
+     *     whatever the namespace
      */
     List<ObjectInfo> get(String kind, String namespace, String name);
 

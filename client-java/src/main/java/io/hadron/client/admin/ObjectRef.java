@@ -3,8 +3,8 @@ package io.hadron.client.admin;
 /**
  * The name of a schema object.
  *
- * @param kind Namespace, Stream, Group, Pipeline, Connector, Job, Account, Plugin, Link, Role or
- *     Issuer
+ * @param kind Namespace, Stream, Group, Pipeline, Schedule, Connector, Job, Account, Plugin, Link,
+ *     Role or Issuer
  * @param namespace empty for namespaces, links, roles and issuers
  * @param name name of the object
  */

@@ -1,6 +1,7 @@
 package io.hadron.client.internal.pipeline;
 
 import com.google.protobuf.ByteString;
+import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.FoundInstances;
@@ -238,9 +239,13 @@ public final class PipelineCalls implements PipelineAdmin {
     private static Place place(PipelineHead pipeline, String id) {
         Matcher parts = ID.matcher(id);
         if (!parts.matches()) {
-            throw Failures.of(
-                    ErrorCode.INVALID_NAME,
-                    "an instance is named PARTITION/OFFSET, such as 3/4711, not " + id);
+            throw HadronException.of(
+                    Fault.of(
+                                    ErrorCode.INVALID_NAME,
+                                    "an instance is named PARTITION/OFFSET, such as 3/4711, not "
+                                            + id)
+                            .withAdvice(
+                                    "To find the instances of a key, run: hadron pipeline find KEY"));
         }
         Place place = new Place(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)));
         if (place.partition >= pipeline.getPartitions()) {

@@ -1,8 +1,11 @@
 package io.hadron.client.internal.pipeline;
 
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.InstancesRequest;
 import io.hadron.proto.wire.InstancesResponse;
@@ -97,12 +100,32 @@ final class PipelineLeaders {
     CompletableFuture<PipelineOrderResponse> order(
             PipelineHead pipeline, int partition, PipelineOrderRequest request) {
         return lane.callLeader(
-                new Lane.LeaderCall<>(
-                        Method.PIPELINE_ORDER,
-                        StreamName.parse(pipeline.getInput()),
-                        partition,
-                        PipelineOrderResponse.parser()),
-                group -> request.toBuilder().setAt(PipelineCalls.at(pipeline, group)).build());
+                        new Lane.LeaderCall<>(
+                                Method.PIPELINE_ORDER,
+                                StreamName.parse(pipeline.getInput()),
+                                partition,
+                                PipelineOrderResponse.parser()),
+                        group ->
+                                request.toBuilder()
+                                        .setAt(PipelineCalls.at(pipeline, group))
+                                        .build())
+                .exceptionally(failure -> {
+                    throw explained(Calls.errorOf(failure));
+                });
+    }
+
+    /** A node before feature level 12 refuses the orders of workflows as malformed. */
+    static HadronException explained(HadronException refusal) {
+        if (refusal.code() != ErrorCode.INVALID_REQUEST
+                || !refusal.fault().message().equals("the order is unknown")) {
+            return refusal;
+        }
+        return HadronException.of(
+                Fault.of(
+                                ErrorCode.NOT_AVAILABLE_YET,
+                                "the node's version cannot compensate an instance, or move it to the latest revision")
+                        .withAdvice("Upgrade all nodes, then run: hadron cluster upgrade"),
+                refusal);
     }
 
     /** Runs a call for each partition on the event loop, and waits for all. */

@@ -1,0 +1,22 @@
+package io.hadron.client.internal.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
+import io.hadron.proto.ErrorCode;
+import org.junit.jupiter.api.Test;
+
+class PipelineLeadersTest {
+    private static HadronException explained(String message) {
+        return PipelineLeaders.explained(
+                HadronException.of(Fault.of(ErrorCode.INVALID_REQUEST, message)));
+    }
+
+    @Test
+    void onlyAnUnknownOrderAsksForAnUpgrade() {
+        assertThat(explained("the order is unknown"))
+                .hasMessageContainingAll("NOT_AVAILABLE_YET", "cluster upgrade");
+        assertThat(explained("the stage is missing").code()).isEqualTo(ErrorCode.INVALID_REQUEST);
+    }
+}
