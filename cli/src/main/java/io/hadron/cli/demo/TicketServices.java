@@ -19,12 +19,19 @@ final class TicketServices {
     void start(HadronClient hadron) {
         work(hadron, "fraud", TicketServices::fraud);
         work(hadron, "charge", this::charge);
-        work(hadron, "pick", task -> done("picked", "seat.picked", task.item().valueText()));
+        work(
+                hadron,
+                "pick",
+                task -> done("picked", "seat.picked", String.valueOf(task.item().valueText())));
         work(hadron, "ship", TicketServices::ship);
         work(
                 hadron,
                 "refund",
-                task -> done("refunded", "order.refunded", task.input("charge.paid").valueText()));
+                task ->
+                        done(
+                                "refunded",
+                                "order.refunded",
+                                String.valueOf(task.input("charge.paid").valueText())));
     }
 
     long calls() {

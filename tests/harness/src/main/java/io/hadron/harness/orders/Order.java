@@ -35,7 +35,7 @@ public record Order(int number, Fate fate) {
     static Order of(StageTask task) {
         return new Order(
                 Integer.parseInt(String.valueOf(task.root().id())),
-                Fate.valueOf(task.root().valueText()));
+                Fate.valueOf(String.valueOf(task.root().valueText())));
     }
 
     String key() {

@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 
 /** Publishes orders of all fates, approves them, and cancels some with compensation. */
 public final class OrderLoad implements AutoCloseable {
+    private static final List<Fate> FATES = List.of(Fate.values());
     private static final int PACE_MS = 20;
     private static final int LATEST_CANCEL_MS = 600;
 
@@ -45,8 +46,7 @@ public final class OrderLoad implements AutoCloseable {
     private List<Order> publishSteadily(Random random) throws InterruptedException {
         List<Order> orders = new ArrayList<>();
         while (!stopped) {
-            var order =
-                    new Order(orders.size(), Fate.values()[random.nextInt(Fate.values().length)]);
+            var order = new Order(orders.size(), FATES.get(random.nextInt(FATES.size())));
             orders.add(order);
             Receipt receipt = publisher.publish(order.created());
             String instance = receipt.partition() + "/" + receipt.offset();

@@ -76,9 +76,13 @@ public final class OrderWorker {
             case "pick" ->
                     order.fate() == Fate.OUT_OF_STOCK && task.index() == 0
                             ? StageOutcome.reject("out of stock")
-                            : done(order, "picked", signed(task.item().valueText()));
+                            : done(
+                                    order,
+                                    "picked",
+                                    signed(String.valueOf(task.item().valueText())));
             case "ship" -> ship(order, task.inputList("pick.picked"));
-            case "refund" -> done(order, "refunded", task.input("charge.paid").valueText());
+            case "refund" ->
+                    done(order, "refunded", String.valueOf(task.input("charge.paid").valueText()));
             default -> throw new IllegalArgumentException("unknown stage " + task.stage());
         };
     }
