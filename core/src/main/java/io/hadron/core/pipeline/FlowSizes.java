@@ -10,7 +10,7 @@ import io.hadron.core.model.StageSpec;
  * @param packed an instance that has passed all stages
  * @param running the runs of an unpacked instance
  * @param listRecord one record of a list, with the items and results that may follow from it
- * @param fullLists all lists of an instance, at their limit
+ * @param fullLists all lists of an instance, at their limit, while they arrive
  */
 record FlowSizes(int packed, int running, int listRecord, long fullLists) {
     /** The instance, its event, and its entries by offset, key and time. */
@@ -23,6 +23,9 @@ record FlowSizes(int packed, int running, int listRecord, long fullLists) {
     private static final int PACKED_RUN = 28;
     private static final int PACKED_RECORD = 12;
     private static final int PACKED_MAIL = 70;
+
+    /** A small record is in the heap twice on its way from the worker to the disk. */
+    private static final int REPORTED_RECORD = 600;
 
     static FlowSizes of(PipelineSpec spec) {
         int packed = INSTANCE + PackedInstance.EMPTY_BYTES;
@@ -38,6 +41,9 @@ record FlowSizes(int packed, int running, int listRecord, long fullLists) {
             lists += stage.outputs().stream().filter(StageSpec.Output::many).count();
         }
         return new FlowSizes(
-                packed, running, listRecord, lists * PipelineLimits.LIST_RECORDS * listRecord);
+                packed,
+                running,
+                listRecord,
+                lists * PipelineLimits.LIST_RECORDS * (listRecord + REPORTED_RECORD));
     }
 }
