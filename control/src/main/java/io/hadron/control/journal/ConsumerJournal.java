@@ -362,6 +362,11 @@ public final class ConsumerJournal {
         }
     }
 
+    /** Counts the heap that a leader has taken in this turn. */
+    public void countHeap() {
+        heap.count(machines);
+    }
+
     public void close() {
         closed = true;
         heap.close();

@@ -99,6 +99,10 @@ final class PipelineWriter {
         open.hurry();
     }
 
+    void countHeap() {
+        journal.countHeap();
+    }
+
     long nowMs() {
         return services.clock().millis();
     }

@@ -124,6 +124,9 @@ final class StartPump implements InputReader.Receiver {
         if (view == null || !partition.isServing()) {
             return Long.MAX_VALUE;
         }
+        if (view.holdsLists()) {
+            writer.countHeap(); // or the room of the lists of this turn is given out again
+        }
         if (!reader.isBusy() && !scout.isRereading()) {
             pump(view);
         }
