@@ -7,6 +7,27 @@ import org.junit.jupiter.api.Test;
 
 class HeapAccountTest {
     @Test
+    void largeLoadsTakeTurns() {
+        HeapAccount loads = new HeapAccount();
+        assertThat(loads.tryLoad(160, 11)).isTrue();
+        assertThat(loads.tryLoad(160, 5)).isFalse();
+        loads.loaded(11);
+        assertThat(loads.tryLoad(160, 5)).isTrue();
+        assertThat(loads.tryLoad(160, 5)).isTrue();
+    }
+
+    @Test
+    void listsLeaveTheLastPartOfTheBacklogsToOthers() {
+        long bytes = 1L << 30;
+        HeapAccount lists = new HeapAccount();
+        lists.add(
+                HeapAccount.Use.BACKLOG,
+                lists.listRoom(bytes).freeBytes() + lists.listRoom(bytes).leastBytes());
+        assertThat(lists.listRoom(bytes).freeBytes()).isZero();
+        assertThat(lists.room(bytes, 0)).isPositive();
+    }
+
+    @Test
     void stuckPipelinesShareOneLimitAndLeaveRoomForAnother() {
         long heap = 256L << 20;
         HeapAccount memory = new HeapAccount();
