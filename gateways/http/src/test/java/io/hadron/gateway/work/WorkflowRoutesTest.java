@@ -26,7 +26,7 @@ class WorkflowRoutesTest {
                 - {name: approval, dependencies: [charge.suspect], await: {types: [approved]}}
                 - {name: pick, after: [approval], each: charge.items, outputs: [{name: box}]}
                 - {name: ship, dependencies: [pick.box]}
-                - {name: refund, onFailure: [ship]}
+                - {name: refund, onFailure: [ship], dependencies: [charge.items]}
             """;
 
     private final Shop shop = Shop.open("", "");
@@ -60,7 +60,14 @@ class WorkflowRoutesTest {
         assertThat(get(pipeline).get("compensated").asInt()).isOne();
 
         apply(ORDER.replace("name: ship,", "name: ship, timeout: 1h,"));
-        assertThat(notes("/rerun?latest=true&from=ship")).contains("before ship do not run again");
+        assertThat(
+                        shop.http()
+                                .post(pipeline + "/rerun?from=ship&instance=" + id)
+                                .error(409)
+                                .toString())
+                .contains("refund may have undone charge");
+        assertThat(notes("/rerun?latest=true&from=refund"))
+                .contains("before refund do not run again");
         assertThat(instance().get("revision").asInt()).isEqualTo(2);
         assertThat(instance().get("reason").asText()).isEqualTo("lost");
     }
