@@ -3,8 +3,6 @@ package io.hadron.ddl;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.field.CronField;
 import com.cronutils.model.field.CronFieldName;
-import com.cronutils.model.field.expression.On;
-import com.cronutils.model.field.value.SpecialChar;
 import com.cronutils.model.time.generator.FieldValueGeneratorFactory;
 import com.cronutils.parser.CronParser;
 import io.hadron.core.model.Cron;
@@ -12,7 +10,6 @@ import io.hadron.core.model.Names;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -52,7 +49,6 @@ final class CronText {
                             .withStrictRange()
                             .and()
                             .withDayOfMonth()
-                            .supportsL()
                             .withStrictRange()
                             .and()
                             .withMonth()
@@ -65,6 +61,32 @@ final class CronText {
                             .and()
                             .instance());
 
+    /** The fields in their order, with their values as error messages name them. */
+    private enum Field {
+        MINUTE(CronFieldName.MINUTE, "0 to 59"),
+        HOUR(CronFieldName.HOUR, "0 to 23"),
+        DAY(CronFieldName.DAY_OF_MONTH, "1 to 31, or L alone"),
+        MONTH(CronFieldName.MONTH, "1 to 12 or JAN to DEC"),
+        WEEKDAY(CronFieldName.DAY_OF_WEEK, "0 to 7 or MON to SUN");
+
+        private final CronFieldName key;
+        private final String values;
+
+        Field(CronFieldName key, String values) {
+            this.key = key;
+            this.values = values;
+        }
+
+        String refusal(String text) {
+            return Names.quoted(text)
+                    + " is no "
+                    + name().toLowerCase(Locale.ROOT)
+                    + ": the values are "
+                    + values
+                    + "; a range such as 1-5 must rise, and a step such as */2 must fit the values";
+        }
+    }
+
     private CronText() {}
 
     /** Throws IllegalArgumentException with a description of the error. */
@@ -74,54 +96,41 @@ final class CronText {
         }
         String plain = written.strip().replaceAll("\\s+", " ").toUpperCase(Locale.ROOT);
         String text = NICKNAMES.getOrDefault(plain, plain);
-        checkShape(text.split(" "), written);
-        Map<CronFieldName, CronField> fields = fields(text);
-        long weekdays = bits(fields, CronFieldName.DAY_OF_WEEK);
-        return new Cron(
-                text,
-                bits(fields, CronFieldName.MINUTE),
-                bits(fields, CronFieldName.HOUR),
-                bits(fields, CronFieldName.DAY_OF_MONTH),
-                bits(fields, CronFieldName.MONTH),
-                (weekdays | (weekdays >>> 7)) & 0x7f);
-    }
-
-    private static void checkShape(String[] fields, String written) {
+        String[] fields = text.split(" ");
         if (fields.length != 5) {
             throw new IllegalArgumentException(
                     "needs five fields (minute, hour, day, month, weekday), such as \"0 2 * * *\"; found "
                             + Names.quoted(written));
         }
-        for (int i = 0; i < fields.length; i++) {
-            boolean lastDay = i == 2 && fields[i].equals("L");
-            if (!lastDay
-                    && !Arrays.stream(fields[i].split(",", -1)).allMatch(ITEM.asMatchPredicate())) {
-                throw new IllegalArgumentException(
-                        Names.quoted(fields[i]) + " must look like *, 5, 1-5, */15 or 1,15");
-            }
-        }
+        long[] bits = new long[fields.length];
+        Arrays.setAll(bits, i -> bits(fields[i], i));
+        return new Cron(
+                text, bits[0], bits[1], bits[2], bits[3], (bits[4] | (bits[4] >>> 7)) & 0x7f);
     }
 
-    private static Map<CronFieldName, CronField> fields(String text) {
-        try {
-            // SUN is 7 for the library, so no range or step could begin with it.
-            return PARSER.parse(text.replaceAll("(?<!-)SUN(?=\\S*$)(-SUN)?", "0"))
-                    .retrieveFieldsAsMap();
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    Names.quoted(text)
-                            + ": "
-                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
-                    e);
-        }
-    }
-
-    private static long bits(Map<CronFieldName, CronField> fields, CronFieldName name) {
-        CronField field = Objects.requireNonNull(fields.get(name));
-        if (field.getExpression() instanceof On on
-                && on.getSpecialChar().getValue() == SpecialChar.L) {
+    /** Parses one field among stars, since the library's errors do not name the field. */
+    private static long bits(String text, int index) {
+        Field field = Field.values()[index];
+        if (field == Field.DAY && text.equals("L")) {
             return 1;
         }
+        if (!Arrays.stream(text.split(",", -1)).allMatch(ITEM.asMatchPredicate())) {
+            throw new IllegalArgumentException(field.refusal(text));
+        }
+        String[] alone = {"*", "*", "*", "*", "*"};
+        // SUN is 7 for the library, so no range or step could begin with it.
+        alone[index] =
+                field == Field.WEEKDAY
+                        ? text.replace("SUN-SUN", "0-0").replaceAll("(?<!-)SUN", "0")
+                        : text;
+        try {
+            return bits(PARSER.parse(String.join(" ", alone)).retrieve(field.key));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(field.refusal(text), e);
+        }
+    }
+
+    private static long bits(CronField field) {
         return IntStream.rangeClosed(
                         field.getConstraints().getStartRange(),
                         field.getConstraints().getEndRange())

@@ -78,6 +78,8 @@ class DueTimesTest {
                 "*/2|0246",
                 "WED,5-6|356",
                 "1,*/3|0136",
+                "SUN-SUN/2|0",
+                "4-7/3|04",
                 "3-3|3"
             })
     void weekdaysAreThoseOfCrontab(String field, String days) {
