@@ -1,5 +1,6 @@
 package io.hadron.control.node;
 
+import io.hadron.control.schedule.PastDecisions;
 import io.hadron.control.schedule.ScheduleDriver;
 import io.hadron.control.schedule.ScheduleEvents;
 import io.hadron.core.cluster.MetadataView;
@@ -43,6 +44,11 @@ public final class LedSchedules {
     public synchronized String problem(ObjectId schedule) {
         ScheduleDriver driver = drivers.get(schedule);
         return driver == null ? "" : driver.problem();
+    }
+
+    public synchronized PastDecisions past(ObjectId schedule) {
+        ScheduleDriver driver = drivers.get(schedule);
+        return driver == null ? new PastDecisions() : driver.past();
     }
 
     synchronized void close() {

@@ -42,6 +42,7 @@ public final class ScheduleDriver {
     private final StreamClock clock;
     private final Supplier<Optional<StreamController>> replica;
     private final MachineDeadline deadline;
+    private final PastDecisions past = new PastDecisions();
     private volatile @Nullable ScheduleInfo current;
     private volatile String problem = "";
 
@@ -69,6 +70,10 @@ public final class ScheduleDriver {
     /** Returns why the last attempt has failed, or an empty text. */
     public String problem() {
         return problem;
+    }
+
+    public PastDecisions past() {
+        return past;
     }
 
     private void look() {
@@ -104,7 +109,7 @@ public final class ScheduleDriver {
         long untilMs = times.next(appendedMs) - nowMs;
         if (untilMs > 0) {
             problem = "";
-            // Only jumps of this node's own clock wake the driver.
+            // While this node's clock is outvoted, jumps of the other clocks wake nobody.
             boolean ownClock = Math.abs(nowMs - clock.wallMs()) < RETRY_MS;
             return ownClock ? untilMs : Math.min(untilMs, RETRY_MS);
         }

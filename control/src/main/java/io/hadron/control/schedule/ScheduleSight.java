@@ -44,7 +44,7 @@ public record ScheduleSight(
                     partition.clock().wallMs(),
                     null,
                     agreed.isEmpty()
-                            ? "the leader's clock has jumped, and no other node has told its time yet"
+                            ? "no other node has confirmed the leader's clock yet"
                             : partition.notServing().getMessage());
         }
         ProducerRecord sent = partition.producer(ScheduleEvents.producerId(schedule));
@@ -58,7 +58,7 @@ public record ScheduleSight(
     }
 
     /** May compute thousands of times, so call it off the shard. */
-    public ScheduleStatus status() {
+    public ScheduleStatus status(PastDecisions past) {
         ScheduleStatus.Builder status =
                 ScheduleStatus.newBuilder().setId(schedule.id().value()).setState(UNKNOWN);
         Timetable times;
@@ -70,7 +70,7 @@ public record ScheduleSight(
         if (events == null) {
             return status.setProblem(problem).addAllNextMs(times.next(nowMs, NEXT_TIMES)).build();
         }
-        long appendedMs = addEvents(status, times, events);
+        long appendedMs = addEvents(status, times, events, past);
         long settledMs = Math.max(appendedMs, schedule.periods().getLast().sinceMs());
         long dueMs = times.next(appendedMs);
         if (dueMs <= nowMs - (problem.isEmpty() ? GRACE_MS : 0)) {
@@ -91,11 +91,21 @@ public record ScheduleSight(
 
     /** Repeats the decisions that gave the events. Returns the time of the last append, or 0. */
     private long addEvents(
-            ScheduleStatus.Builder status, Timetable times, List<ProducerRecord.Batch> events) {
+            ScheduleStatus.Builder status,
+            Timetable times,
+            List<ProducerRecord.Batch> events,
+            PastDecisions past) {
         long appendedMs = 0;
         for (ProducerRecord.Batch event : events) {
             boolean knowsFormer = appendedMs > 0 || event.baseSequence() == 0;
-            Timetable.Due due = knowsFormer ? times.due(appendedMs, event.timestampMs()) : null;
+            Timetable.Due due =
+                    knowsFormer
+                            ? past.due(
+                                    schedule.meta().revision(),
+                                    times,
+                                    appendedMs,
+                                    event.timestampMs())
+                            : null;
             status.setLastMs(due == null ? 0 : due.timeMs()).setLastOffset(event.baseOffset());
             if (due != null && due.skipped() > 0 && nowMs - event.timestampMs() < SKIPS_SHOWN_MS) {
                 if (status.getSkipped() == 0) {

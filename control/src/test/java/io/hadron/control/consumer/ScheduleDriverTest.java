@@ -56,7 +56,7 @@ class ScheduleDriverTest {
 
     private ScheduleStatus status() {
         return bench.ask(() -> ScheduleSight.of(SCHEDULE, bench.partition, driver.problem()))
-                .status();
+                .status(driver.past());
     }
 
     @Test

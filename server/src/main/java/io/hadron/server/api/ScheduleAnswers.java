@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -68,16 +67,11 @@ record ScheduleAnswers(
         Map<Long, String> facts = new HashMap<>();
         for (ScheduleInfo schedule : schedules) {
             ControlGroup partition = ScheduleEvents.partition(view, schedule);
-            ScheduleStatus status =
-                    Objects.requireNonNullElseGet(
-                            answers.get(schedule.id().value()),
-                            () ->
-                                    unknown(
-                                                    schedule,
-                                                    "its leader, node "
-                                                            + partition.leader()
-                                                            + ", has not answered")
-                                            .status());
+            ScheduleStatus status = answers.get(schedule.id().value());
+            if (status == null) {
+                String reason = "its leader, node " + partition.leader() + ", has not answered";
+                status = status(unknown(schedule, reason));
+            }
             facts.put(status.getId(), json(status, partition));
         }
         return objects.stream()
@@ -147,7 +141,11 @@ record ScheduleAnswers(
         var sights = schedules.stream().map(schedule -> sight(view, schedule)).toList();
         return sights.stream()
                 .map(CompletableFuture::join)
-                .collect(Collectors.toMap(sight -> sight.schedule().name(), ScheduleSight::status));
+                .collect(Collectors.toMap(sight -> sight.schedule().name(), this::status));
+    }
+
+    private ScheduleStatus status(ScheduleSight sight) {
+        return sight.status(partitions.schedules().past(sight.schedule().id()));
     }
 
     private CompletableFuture<ScheduleSight> sight(MetadataView view, ScheduleInfo schedule) {
