@@ -27,8 +27,8 @@ public interface StreamClock extends InstantSource {
     }
 
     /**
-     * The system's clock, corrected if most nodes disagree with it. Empty after a jump, until
-     * another node has told its time.
+     * The system's clock, corrected if most nodes disagree with it. Empty after a start or a jump,
+     * until another node has told its time.
      */
     default OptionalLong agreedMs() {
         return OptionalLong.of(wallMs());

@@ -142,8 +142,14 @@ public final class RetentionTime {
         return others.isEmpty() ? 0 : nowMs - clocks()[others.size() / 2];
     }
 
+    /** Returns the distance between the two middle clocks, or 0 if the number of clocks is odd. */
+    public long tieMs() {
+        long[] clocks = clocks();
+        return clocks[clocks.length / 2] - clocks[others.size() / 2];
+    }
+
     /** Whether this clock has jumped, and the other clocks are being queried. */
-    public boolean isUnsure() {
+    private boolean isUnsure() {
         return others.isEmpty() && steadyMs < unsureUntilMs;
     }
 

@@ -7,7 +7,11 @@ import io.hadron.server.api.access.Target;
 
 /** Changes the schema for a caller that may not see or change all of it. On virtual threads. */
 record ChangeAnswers(
-        SchemaAnswers schema, Commands commands, FreshMetadata fresh, CheckedChanges checked) {
+        SchemaAnswers schema,
+        Commands commands,
+        FreshMetadata fresh,
+        CheckedChanges checked,
+        ScheduleStart start) {
     ChangeResponse apply(Call<SchemaRequests.Documents, ?> call)
             throws RequestFailure, InterruptedException {
         // The rights of an admin do not depend on the objects.
@@ -16,7 +20,11 @@ record ChangeAnswers(
                         ? commands::send
                         : command -> checked.send(command, () -> check(call), commands::send);
         try {
-            return call.shown().of(schema.apply(call.request(), sender));
+            return call.shown()
+                    .of(
+                            schema.apply(
+                                    call.request(),
+                                    command -> sender.send(start.corrected(command))));
         } catch (RequestFailure e) {
             throw new RequestFailure(call.shown().of(e.failure()));
         }

@@ -112,7 +112,13 @@ final class Handlers {
                         groups,
                         config.security().mode());
         this.schedules = new ScheduleAnswers(node, metadata, partitions, virtualThreads);
-        this.changes = new ChangeAnswers(schema, commands, fresh, new CheckedChanges());
+        this.changes =
+                new ChangeAnswers(
+                        schema,
+                        commands,
+                        fresh,
+                        new CheckedChanges(),
+                        new ScheduleStart(sight::clockErrorMs));
         this.promotions = new PromotionAnswers(commands, watch);
         this.producerIds = new ProducerIds(commands);
         this.auth = new AuthParts(config, node, metadata);

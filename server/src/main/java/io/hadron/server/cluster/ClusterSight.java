@@ -22,6 +22,7 @@ import io.hadron.server.config.HostPort;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** The state of the cluster beyond its metadata, as far as this node knows it. */
@@ -67,6 +68,11 @@ public interface ClusterSight {
     /** The problems of this node's certificates, such as a near expiry. */
     default List<String> certificateTroubles() {
         return List.of();
+    }
+
+    /** How far this node's clock is ahead of the majority's. Empty if no majority is known. */
+    default OptionalLong clockErrorMs() {
+        return OptionalLong.of(0);
     }
 
     /** The latest time on the clocks of this node and the others. */

@@ -31,6 +31,7 @@ import io.hadron.server.network.NodePorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +85,11 @@ final class MemberSight implements ClusterSight {
         } catch (TlsFileException e) {
             return List.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public OptionalLong clockErrorMs() {
+        return clock.errorMs();
     }
 
     @Override

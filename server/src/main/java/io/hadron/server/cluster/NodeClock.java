@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,9 +48,13 @@ public final class NodeClock implements StreamClock {
     /** Smaller differences from the other clocks may be delays of their messages. */
     private static final long AGREED_MS = 2_000;
 
+    /** Smaller differences from the other clocks do not move the start of a schedule. */
+    private static final long ERROR_MS = 10_000;
+
     private final Path file;
     private final LongSupplier wallMs;
     private final LongSupplier steadyMs;
+    private final BooleanSupplier hasPeers;
     private final long aheadOfSteadyMs;
     private final RetentionTime time;
     private final ReentrantLock saving = new ReentrantLock();
@@ -57,16 +62,22 @@ public final class NodeClock implements StreamClock {
     private long watchedAheadMs;
     private boolean saidApart;
 
+    /** Whether {@link #agreedMs} has returned this node's own time, so that timers rely on it. */
+    private boolean trusted;
+
     /**
      * Continues with the state that the last process has left in the node's directory.
      *
      * @param wallMs the system's clock
      * @param steadyMs a monotonic clock
+     * @param hasPeers whether another node can be expected to tell its time
      */
-    public NodeClock(Path data, LongSupplier wallMs, LongSupplier steadyMs) {
+    public NodeClock(
+            Path data, LongSupplier wallMs, LongSupplier steadyMs, BooleanSupplier hasPeers) {
         this.file = data.resolve(FILE);
         this.wallMs = wallMs;
         this.steadyMs = steadyMs;
+        this.hasPeers = hasPeers;
         long now = wallMs.getAsLong();
         long steady = steadyMs.getAsLong();
         this.aheadOfSteadyMs = now - steady;
@@ -83,14 +94,16 @@ public final class NodeClock implements StreamClock {
     /**
      * Starts the clock of the node with this directory, and saves it from now on.
      *
-     * @param jumped runs after each jump of the system's clock
+     * @param jumped runs after each jump of the system's clock, and when the other nodes outvote it
      */
-    public static NodeClock start(Path data, ScheduledExecutorService timer, Runnable jumped) {
+    public static NodeClock start(
+            Path data, ScheduledExecutorService timer, BooleanSupplier hasPeers, Runnable jumped) {
         NodeClock clock =
                 new NodeClock(
                         data,
                         System::currentTimeMillis,
-                        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                        hasPeers);
         // Not on the timer's thread: a sync may take long.
         timer.scheduleWithFixedDelay(
                 () -> Thread.ofPlatform().name("clock-file").daemon(true).start(clock::tick),
@@ -102,10 +115,16 @@ public final class NodeClock implements StreamClock {
         return clock;
     }
 
-    /** Reports a jump of the system's clock since the last call. One thread at a time. */
+    /**
+     * Reports a jump of the system's clock or of the agreed time since the last call. One thread at
+     * a time.
+     */
     void watch(Runnable jumped) {
         long jumpMs = wallAheadMs() - watchedAheadMs;
         if (Math.abs(jumpMs) < JUMP_MS) {
+            if (losesTrust()) {
+                jumped.run();
+            }
             return;
         }
         watchedAheadMs += jumpMs;
@@ -115,6 +134,14 @@ public final class NodeClock implements StreamClock {
                 jumpMs > 0 ? "ahead" : "back",
                 Duration.ofMillis(Math.abs(jumpMs)));
         jumped.run();
+    }
+
+    private synchronized boolean losesTrust() {
+        if (!trusted || Math.abs(time.aheadMs()) < AGREED_MS || !hasPeers.getAsBoolean()) {
+            return false;
+        }
+        trusted = false;
+        return true;
     }
 
     @Override
@@ -230,10 +257,28 @@ public final class NodeClock implements StreamClock {
     @Override
     public synchronized OptionalLong agreedMs() {
         long now = look();
+        boolean peers = hasPeers.getAsBoolean();
+        if (peers && time.isAlone()) {
+            return OptionalLong.empty();
+        }
         long ahead = time.aheadMs();
-        return time.isUnsure()
+        if (peers && Math.abs(ahead) >= AGREED_MS) {
+            return OptionalLong.of(now - ahead);
+        }
+        trusted = true;
+        return OptionalLong.of(now);
+    }
+
+    /** See {@link ClusterSight#clockErrorMs}. */
+    synchronized OptionalLong errorMs() {
+        if (!hasPeers.getAsBoolean()) {
+            return OptionalLong.of(0);
+        }
+        look();
+        long ahead = time.aheadMs();
+        return time.isAlone() || time.tieMs() >= ERROR_MS
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.abs(ahead) < AGREED_MS ? now : now - ahead);
+                : OptionalLong.of(Math.abs(ahead) < ERROR_MS ? 0 : ahead);
     }
 
     /** The latest time on the clocks of this node and the others. */

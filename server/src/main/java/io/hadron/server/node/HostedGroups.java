@@ -60,7 +60,11 @@ record HostedGroups(
                 new TrafficMeters(metrics, new TransactionMeters(metrics, partitions));
         metrics.byStream().source(new StreamSample(partitions, storage.store()));
         NodeClock clock =
-                NodeClock.start(config.node().data(), storage.timer(), partitions::clockJumped);
+                NodeClock.start(
+                        config.node().data(),
+                        storage.timer(),
+                        () -> hasPeers(self, controller),
+                        partitions::clockJumped);
         metrics.gauge(
                 "hadron.clock.ahead.seconds",
                 "How far the clock is ahead of those of the other nodes",
@@ -163,6 +167,13 @@ record HostedGroups(
                 "Topic subscriptions and responders on this node",
                 topics::subscriptions);
         return topics;
+    }
+
+    /** When a whole cluster starts, the nodes of its majority may still be listed as down. */
+    private static boolean hasPeers(NodeId self, ControllerLink controller) {
+        var nodes = controller.metadata().nodes();
+        return nodes.size() > 2
+                || nodes.stream().anyMatch(node -> node.isUp() && !node.id().equals(self));
     }
 
     /** This process, for the logs of its groups. */

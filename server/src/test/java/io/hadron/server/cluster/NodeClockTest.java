@@ -20,9 +20,10 @@ class NodeClockTest {
     private long wall = 20_000 * DAY;
     private long steady = 5;
     private long pauseMs;
+    private boolean peers = true;
 
     private NodeClock start() {
-        return new NodeClock(data, () -> wall, () -> steady);
+        return new NodeClock(data, () -> wall, () -> steady, () -> peers);
     }
 
     private void pass(long ms) {
@@ -59,6 +60,35 @@ class NodeClockTest {
     }
 
     @Test
+    void aMemberDoesNotTrustTheClockThatItStartsWith() {
+        NodeClock clock = start();
+        assertThat(clock.agreedMs()).isEmpty();
+        assertThat(clock.errorMs()).isEmpty();
+
+        clock.heard(new NodeId(2), wall - DAY);
+        assertThat(clock.agreedMs()).hasValue(wall - DAY);
+        assertThat(clock.errorMs()).as("one clock against one").isEmpty();
+        clock.heard(new NodeId(3), wall - DAY);
+        assertThat(clock.errorMs()).hasValue(DAY);
+
+        peers = false;
+        assertThat(clock.agreedMs()).as("removed nodes have no vote").hasValue(wall);
+        assertThat(clock.errorMs()).hasValue(0);
+    }
+
+    @Test
+    void timersAreSetAnewWhenASlowClockIsOutvoted() {
+        NodeClock clock = start();
+        List<Long> woken = new ArrayList<>();
+        for (int node : new int[] {2, 3, 2}) {
+            clock.heard(new NodeId(node), wall + DAY);
+            long agreed = clock.agreedMs().orElseThrow();
+            clock.watch(() -> woken.add(agreed));
+        }
+        assertThat(woken).containsExactly(wall + DAY);
+    }
+
+    @Test
     void aPauseBetweenTwoReadingsIsNoJump() {
         NodeClock clock =
                 new NodeClock(
@@ -67,7 +97,8 @@ class NodeClockTest {
                             pass(pauseMs);
                             return wall;
                         },
-                        () -> steady);
+                        () -> steady,
+                        () -> peers);
         pauseMs = 5_000;
         assertThat(clock.wallAheadMs()).isZero();
     }
