@@ -11,9 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the input for awaited events alone, where the head cannot bring them. Without it, a
- * pipeline that is full of waiting instances would never reach the events that end them. Shard
- * thread only.
+ * Reads the input for awaited events, where the head cannot bring them. Without it, a pipeline that
+ * is full of waiting instances would never reach the events that end them. Shard thread only.
  */
 final class EventScout implements InputReader.Receiver {
     /** The rest between two passes is at least this long, and a multiple of the last pass. */

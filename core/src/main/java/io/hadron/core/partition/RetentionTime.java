@@ -148,7 +148,7 @@ public final class RetentionTime {
         return clocks[clocks.length / 2] - clocks[others.size() / 2];
     }
 
-    /** Whether this clock has jumped, and the other clocks are being queried. */
+    /** Tells whether this clock has jumped, and the other clocks are being queried. */
     private boolean isUnsure() {
         return others.isEmpty() && steadyMs < unsureUntilMs;
     }

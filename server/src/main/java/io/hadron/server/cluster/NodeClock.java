@@ -62,7 +62,7 @@ public final class NodeClock implements StreamClock {
     private long watchedAheadMs;
     private boolean saidApart;
 
-    /** Whether {@link #agreedMs} has returned this node's own time, so that timers rely on it. */
+    /** Set when {@link #agreedMs} has returned this node's own time, so that timers rely on it. */
     private boolean trusted;
 
     /**
