@@ -71,6 +71,11 @@ record FlowStep(Pipeline pipeline, Instance instance, long atMs) {
                     }
                     stop(other);
                 }
+                for (int earlier : instance.graph.predecessors(stage)) {
+                    if (instance.runs[earlier] == null && outlook.of(earlier) == State.STOPPED) {
+                        newRun(earlier).state = State.STOPPED;
+                    }
+                }
                 begin(stage);
                 return true;
             }

@@ -197,8 +197,11 @@ public final class ModelInstance {
         if (stage.after().stream().anyMatch(name -> verdicts.state(name) == StageState.SKIPPED)) {
             witness.reached(Turn.STAGE_AFTER_SKIP);
         }
-        stage.onFailure().stream()
-                .filter(name -> verdicts.state(name) != StageState.SKIPPED)
+        stage.predecessors().stream()
+                .filter(name ->
+                        stage.onFailure().contains(name)
+                                ? verdicts.state(name) != StageState.SKIPPED
+                                : verdicts.state(name) == StageState.STOPPED)
                 .toList()
                 .forEach(this::stop);
         if (stage.await() != null) {
