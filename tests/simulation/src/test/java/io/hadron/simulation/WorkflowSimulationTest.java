@@ -38,6 +38,18 @@ class WorkflowSimulationTest {
     }
 
     @Test
+    void aStoppedStageDoesNotRunAfterItsSuccessorHasBegun() {
+        assertThat(Simulation.run(SimulationOptions.seed(78056).withWorkflows()).problems())
+                .isEmpty();
+    }
+
+    @Test
+    void uniqueSparesEventsThatAnEarlierRevisionHasPassed() {
+        assertThat(Simulation.run(SimulationOptions.seed(31618).withWorkflows()).problems())
+                .isEmpty();
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 1; seed <= 5; seed++) {
             var options = SimulationOptions.seed(seed).withWorkflows();

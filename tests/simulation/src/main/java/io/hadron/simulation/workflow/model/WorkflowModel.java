@@ -162,8 +162,13 @@ public final class WorkflowModel {
 
     private void start(PipelineEntry.Started entry) {
         atMs = entry.atMs();
+        boolean passed = entry.from() < head;
         head = Math.max(head, entry.to());
         if (entry.reading() == PipelineEntry.Reading.UNDECIDED) {
+            if (newest().unique()) {
+                throw new BrokenRule(
+                        Rule.G1_STATES_FOLLOW_RULES, entry + " passes an open transaction");
+            }
             return;
         }
         entry.events().forEach(event -> witness.read(event.offset()));
@@ -182,13 +187,18 @@ public final class WorkflowModel {
             throw new BrokenRule(Rule.G1_STATES_FOLLOW_RULES, entry + " must start " + roots);
         }
         for (int i = 0; i < roots.size(); i++) {
-            start(roots.get(i), entry.events().get(i).dueMs() > 0);
+            start(roots.get(i), entry.events().get(i).dueMs() > 0, passed);
         }
     }
 
-    private void start(Mail root, boolean delayed) {
-        if (isDuplicate(root.event().key())
-                || (newest().unique() && doubled.contains(root.offset()))) {
+    /**
+     * @param passed true if a revision without {@code unique} has passed the event's open
+     *     transaction
+     */
+    private void start(Mail root, boolean delayed, boolean passed) {
+        if (!passed
+                && (isDuplicate(root.event().key())
+                        || (newest().unique() && doubled.contains(root.offset())))) {
             witness.reached(Turn.DUPLICATE);
             return;
         }
