@@ -23,6 +23,9 @@ class NodesPageTest extends BrowserTest {
             try (var _ = member("second", address)) {
                 first.http("PUT", "/streams/default/orders?partitions=2&replicas=2", "");
                 open(first, "/nodes?node=2");
+                // The charts create three system streams, whose replicas would hide the progress.
+                assertThat(page.getByRole(COMPLEMENTARY))
+                        .containsText(Pattern.compile("5, of which [1-5] lead"));
                 byRole(BUTTON, "Drain").click();
                 page.locator("dialog [type=submit]").click();
 
