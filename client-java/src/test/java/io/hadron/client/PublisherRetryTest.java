@@ -115,6 +115,8 @@ class PublisherRetryTest {
         assertThat(error.outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);
         broker.onProduce = p -> OnProduce.APPLY;
         broker.hangUp();
+        // A record on the dying connection would have an unknown outcome too.
+        await().atMost(Duration.ofSeconds(60)).until(() -> broker.connections.get() > 1);
         Receipt receipt = publisher.publish(Event.record("k", "next"));
         assertThat(receipt.offset()).isZero();
         assertThat(broker.values("shop/one", 0)).containsExactly("next");
