@@ -3,7 +3,7 @@ package io.hadron.bench.compare;
 import java.util.Locale;
 
 /** The condition that a measured value has to meet. */
-sealed interface Bar {
+public sealed interface Bar {
     /** Hadron's median divided by the other broker's is at least this. */
     record RatioAtLeast(double limit) implements Bar {}
 

@@ -9,18 +9,18 @@ import java.util.List;
  * @param url URL in the form that the broker's client expects
  * @param data directory that contains the data of all nodes
  */
-record Broker(Side side, List<Child> nodes, String url, Path data) implements AutoCloseable {
-    Broker {
+public record Broker(Side side, List<Child> nodes, String url, Path data) implements AutoCloseable {
+    public Broker {
         nodes = List.copyOf(nodes);
     }
 
     /** Returns this broker as seen through another of its listeners. */
-    Broker at(String otherUrl) {
+    public Broker at(String otherUrl) {
         return new Broker(side, nodes, otherUrl, data);
     }
 
     /** Returns the CPU time used by all processes so far, in seconds. */
-    double cpuSeconds() {
+    public double cpuSeconds() {
         return nodes.stream()
                 .mapToDouble(
                         node -> ProcessStat.of(node.pid()).map(ProcessStat::cpuSeconds).orElse(0.0))
@@ -28,7 +28,7 @@ record Broker(Side side, List<Child> nodes, String url, Path data) implements Au
     }
 
     /** Returns the resident memory of all processes, in MiB. */
-    double residentMib() {
+    public double residentMib() {
         return nodes.stream().mapToDouble(node -> ProcessStat.residentMib(node.pid())).sum();
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A child process. It is killed when this process exits. */
-final class Child implements AutoCloseable {
+public final class Child implements AutoCloseable {
     private static final long STOP_SECONDS = 30;
     private static final int LOG_TAIL = 20;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
@@ -42,7 +42,7 @@ final class Child implements AutoCloseable {
      *
      * @param log file for its standard error
      */
-    static Child start(List<String> command, Map<String, String> environment, Path log) {
+    public static Child start(List<String> command, Map<String, String> environment, Path log) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
         builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -54,7 +54,7 @@ final class Child implements AutoCloseable {
     }
 
     /** Starts a node of Hadron, and waits until it is ready. */
-    static Child node(NodeCommand command, Path log) {
+    public static Child node(NodeCommand command, Path log) {
         NodeProcess node;
         try {
             node = command.errors(ProcessBuilder.Redirect.appendTo(log.toFile())).start("node");
@@ -70,16 +70,16 @@ final class Child implements AutoCloseable {
         return child;
     }
 
-    long pid() {
+    public long pid() {
         return process.pid();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 
     /** Returns the next line of its standard output; null = the end. */
-    @Nullable String line() {
+    public @Nullable String line() {
         try {
             return process.inputReader().readLine();
         } catch (IOException e) {
@@ -88,7 +88,7 @@ final class Child implements AutoCloseable {
     }
 
     /** Drops the output, and waits for the exit code 0. */
-    void succeed() {
+    public void succeed() {
         process.inputReader().lines().forEach(_ -> {});
         int code = process.onExit().join().exitValue();
         if (code != 0) {
@@ -97,7 +97,7 @@ final class Child implements AutoCloseable {
     }
 
     /** Sends a line to its standard input. */
-    void tell(String line) {
+    public void tell(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
@@ -110,7 +110,7 @@ final class Child implements AutoCloseable {
      * Kills the process after this time, so that readers of its output do not wait forever. An
      * interrupt of the returned thread lifts the limit.
      */
-    Thread limit(long seconds) {
+    public Thread limit(long seconds) {
         return Thread.ofVirtual()
                 .start(() -> {
                     try {
@@ -123,7 +123,7 @@ final class Child implements AutoCloseable {
                 });
     }
 
-    IllegalStateException failed(String what) {
+    public IllegalStateException failed(String what) {
         String tail = "";
         try {
             List<String> lines = Files.readAllLines(log);
@@ -139,7 +139,7 @@ final class Child implements AutoCloseable {
     }
 
     /** Kills the process like a crash, and waits until it has ended. */
-    void kill() {
+    public void kill() {
         try {
             process.destroyForcibly().waitFor();
         } catch (InterruptedException e) {
@@ -148,7 +148,7 @@ final class Child implements AutoCloseable {
     }
 
     /** Asks the process to end, without waiting. */
-    void askToEnd() {
+    public void askToEnd() {
         process.destroy();
     }
 

@@ -10,10 +10,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /** Handles directories whose files may change at the same time. */
-final class Directories {
+public final class Directories {
     private Directories() {}
 
-    static Path fresh(Path parent, String name) {
+    public static Path fresh(Path parent, String name) {
         Path dir = parent.resolve(name);
         delete(dir);
         try {
@@ -23,7 +23,7 @@ final class Directories {
         }
     }
 
-    static void delete(Path dir) {
+    public static void delete(Path dir) {
         try {
             FileTrees.delete(dir);
         } catch (IOException e) {
@@ -32,7 +32,7 @@ final class Directories {
     }
 
     /** Returns the total size of all files in bytes. */
-    static long bytes(Path dir) {
+    public static long bytes(Path dir) {
         long[] sum = new long[1];
         walk(
                 dir,

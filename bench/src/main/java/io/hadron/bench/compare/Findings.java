@@ -5,25 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Collects figures and problems, and prints each at once. */
-final class Findings {
-    record Figure(String name, double median, double min, double max, String bar, boolean holds) {}
+public final class Findings {
+    public record Figure(String name, double median, double min, double max, String bar, boolean holds) {}
 
-    record Summary(List<Figure> figures, List<String> problems) {}
+    public record Summary(List<Figure> figures, List<String> problems) {}
 
     private final PrintStream out;
     private final List<Figure> figures = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    Findings(PrintStream out) {
+    public Findings(PrintStream out) {
         this.out = out;
     }
 
-    double add(String name, List<Double> values) {
+    public double add(String name, List<Double> values) {
         return add(name, values, new Bar.None());
     }
 
     /** Returns the median, to which the bar applies. */
-    double add(String name, List<Double> values, Bar bar) {
+    public double add(String name, List<Double> values, Bar bar) {
         Samples samples = new Samples(values);
         Figure figure =
                 new Figure(
@@ -45,16 +45,16 @@ final class Findings {
         return figure.median();
     }
 
-    void problem(String text) {
+    public void problem(String text) {
         problems.add(text);
         out.println("problem: " + text);
     }
 
-    boolean holds() {
+    public boolean holds() {
         return problems.isEmpty() && figures.stream().allMatch(Figure::holds);
     }
 
-    Summary summary() {
+    public Summary summary() {
         return new Summary(List.copyOf(figures), List.copyOf(problems));
     }
 }

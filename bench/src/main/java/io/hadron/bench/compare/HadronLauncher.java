@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Starts Hadron the way its users do. */
-final class HadronLauncher implements Launcher {
+public final class HadronLauncher implements Launcher {
     private static final String[] LOAD_JVM = {
         "-Xms1g",
         "-Xmx1g",
@@ -38,12 +38,12 @@ final class HadronLauncher implements Launcher {
      * @param moreConfig additional settings for the section {@code storage}
      * @param nodes number of nodes; 1 = a single node without a cluster
      */
-    HadronLauncher(Path launcher, String moreConfig, int nodes) {
+    public HadronLauncher(Path launcher, String moreConfig, int nodes) {
         this(launcher, moreConfig, nodes, Map.of());
     }
 
     /** Creates a launcher whose nodes get further settings as environment variables. */
-    HadronLauncher(Path launcher, String moreConfig, int nodes, Map<String, String> variables) {
+    public HadronLauncher(Path launcher, String moreConfig, int nodes, Map<String, String> variables) {
         this.variables = variables;
         this.launcher = launcher;
         this.moreConfig = moreConfig;
@@ -51,7 +51,7 @@ final class HadronLauncher implements Launcher {
     }
 
     /** Returns the script {@code hadron} that has started this process. */
-    static Path script() {
+    public static Path script() {
         return Path.of(
                 System.getProperty(
                         "hadron.launcher", System.getProperty("hadron.home", ".") + "/hadron"));
@@ -90,7 +90,7 @@ final class HadronLauncher implements Launcher {
     }
 
     /** Starts an additional node, which joins the cluster. */
-    Child join(Path dir, int node, Broker broker, boolean fsync) {
+    public Child join(Path dir, int node, Broker broker, boolean fsync) {
         String members = broker.url().substring(broker.url().indexOf("//") + 2);
         return start(
                 dir,
@@ -118,7 +118,7 @@ final class HadronLauncher implements Launcher {
     }
 
     /** Returns the data directory of a node that was started in this directory. */
-    static Path data(Path dir, int node) {
+    public static Path data(Path dir, int node) {
         return dir.resolve("data").resolve("node-" + node);
     }
 
@@ -142,7 +142,7 @@ final class HadronLauncher implements Launcher {
     }
 
     /** Starts a node with the configuration and the data that it has in this directory. */
-    Child restart(Path dir, int node) {
+    public Child restart(Path dir, int node) {
         return Child.node(
                 NodeCommand.launcher(launcher)
                         .arguments("start", "--config", configFile(dir, node).toString())

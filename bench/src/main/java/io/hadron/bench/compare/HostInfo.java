@@ -13,7 +13,7 @@ import java.util.List;
  * @param memoryMib total memory in MiB
  * @param loadAverage load average of the last minute, at the start of the comparison
  */
-record HostInfo(
+public record HostInfo(
         String cpu,
         int cores,
         long memoryMib,
@@ -21,7 +21,7 @@ record HostInfo(
         String fileSystem,
         String java,
         double loadAverage) {
-    static HostInfo look(Path work) {
+    public static HostInfo look(Path work) {
         try {
             FileStore store = Files.getFileStore(work);
             return new HostInfo(
@@ -38,7 +38,7 @@ record HostInfo(
     }
 
     /** Returns the unused memory in MiB, without the page cache. */
-    static long freeMib() {
+    public static long freeMib() {
         return kib("MemFree") / 1024;
     }
 

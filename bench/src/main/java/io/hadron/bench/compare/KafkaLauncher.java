@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Starts Apache Kafka in KRaft mode, with broker and controller in one process and the JVM flags of
  * its own start script.
  */
-final class KafkaLauncher implements Launcher {
+public final class KafkaLauncher implements Launcher {
     private static final String[] BROKER_JVM = {
         "-server",
         "-XX:+UseG1GC",
@@ -53,7 +53,7 @@ final class KafkaLauncher implements Launcher {
      * @param home root directory of the Hadron project
      * @param nodes number of nodes; 1 = a single broker
      */
-    static KafkaLauncher resolve(Path home, int nodes) {
+    public static KafkaLauncher resolve(Path home, int nodes) {
         return new KafkaLauncher(
                 libraries(home.resolve("bench/kafka-peer"), "Apache Kafka"), nodes);
     }

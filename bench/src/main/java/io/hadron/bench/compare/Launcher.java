@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Starts a kind of broker, and builds the commands of its load processes. */
-interface Launcher {
+public interface Launcher {
     /** The main class of a load process. */
     String LOAD_MAIN = "io.hadron.bench.BenchMain";
 

@@ -18,14 +18,14 @@ import java.util.Set;
  * @param own the ids of the processes that do not count
  * @param stolenSeconds time taken by the host
  */
-record OtherLoad(
+public record OtherLoad(
         long atNanos, Map<Long, ProcessStat> processes, Set<Long> own, double stolenSeconds) {
     private static final long KERNEL = 2;
     private static final int STEAL = 8;
     private static final double TICKS_PER_SECOND = 100;
     private static final double NANOS = 1e9;
 
-    static OtherLoad now() {
+    public static OtherLoad now() {
         return of(System.nanoTime(), ProcessStat.all(), ProcessHandle.current().pid(), stolen());
     }
 
@@ -56,7 +56,7 @@ record OtherLoad(
      * Returns the share of the machine that other processes have used since an earlier measurement,
      * from 0 to 1.
      */
-    double shareSince(OtherLoad before) {
+    public double shareSince(OtherLoad before) {
         // When a parent ends, the processes above or below it are no relatives any more. Both sums
         // must leave them out, or the time of their whole lives would count for this interval.
         Set<Long> leftOut = new HashSet<>(own);

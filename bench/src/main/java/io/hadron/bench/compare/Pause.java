@@ -1,10 +1,10 @@
 package io.hadron.bench.compare;
 
 /** Sleeps without checked exceptions. */
-final class Pause {
+public final class Pause {
     private Pause() {}
 
-    static void ms(long millis) {
+    public static void ms(long millis) {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {

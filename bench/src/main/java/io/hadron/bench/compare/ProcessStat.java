@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param cpuSeconds user and system time of the process
  * @param reapedCpuSeconds user and system time of its children that have ended
  */
-record ProcessStat(long pid, long parent, double cpuSeconds, double reapedCpuSeconds) {
+public record ProcessStat(long pid, long parent, double cpuSeconds, double reapedCpuSeconds) {
     private static final Path PROC = Path.of("/proc");
     private static final double TICKS_PER_SECOND = 100;
 
@@ -24,7 +24,7 @@ record ProcessStat(long pid, long parent, double cpuSeconds, double reapedCpuSec
     private static final int USER_TIME = 11;
 
     /** Returns the data of a process; empty = the process has ended. */
-    static Optional<ProcessStat> of(long pid) {
+    public static Optional<ProcessStat> of(long pid) {
         try {
             return Optional.of(parse(pid, Files.readString(PROC.resolve(pid + "/stat"))));
         } catch (IOException e) {
@@ -57,7 +57,7 @@ record ProcessStat(long pid, long parent, double cpuSeconds, double reapedCpuSec
     }
 
     /** Returns the resident memory in MiB; 0 = the process has ended. */
-    static double residentMib(long pid) {
+    public static double residentMib(long pid) {
         try {
             for (String line : Files.readAllLines(PROC.resolve(pid + "/status"))) {
                 if (line.startsWith("VmRSS:")) {

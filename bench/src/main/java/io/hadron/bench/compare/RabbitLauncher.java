@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts one RabbitMQ node with its stream plugin. RabbitMQ streams never sync before an ack. */
-final class RabbitLauncher implements Launcher {
+public final class RabbitLauncher implements Launcher {
     /** Debian's command on the PATH is a wrapper that changes the user and the directories. */
     private static final Path DEBIAN = Path.of("/usr/lib/rabbitmq/bin");
 
@@ -32,7 +32,7 @@ final class RabbitLauncher implements Launcher {
      * Returns a launcher, or nothing if no server is installed. Downloads the client's jars if they
      * are missing.
      */
-    static Optional<RabbitLauncher> find(Path home) {
+    public static Optional<RabbitLauncher> find(Path home) {
         Stream<Path> path =
                 Stream.of(System.getenv().getOrDefault("PATH", "").split(":")).map(Path::of);
         return Stream.concat(Stream.of(DEBIAN), path)

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Brings the machine into the same state before each run. */
-final class Rest {
+public final class Rest {
     private static final int SAMPLE_MS = 300;
     private static final double IDLE_CORES = 0.05;
     private static final int QUIET_SAMPLES = 2;
     private static final int BROKER_SAMPLES = 50;
 
     /** Largest share of the machine that other processes may use. */
-    static final double FOREIGN_SHARE = 0.08;
+    public static final double FOREIGN_SHARE = 0.08;
 
     private static final int MACHINE_SAMPLE_MS = 2000;
     private static final int SYNC_PAUSE_MS = 5;
@@ -28,7 +28,7 @@ final class Rest {
     private Rest() {}
 
     /** Waits until a broker has finished its background work, but at most 15 s. */
-    static void ofBroker(Broker broker) {
+    public static void ofBroker(Broker broker) {
         int quiet = 0;
         double before = cpu(broker);
         for (int i = 0; i < BROKER_SAMPLES && quiet < QUIET_SAMPLES; i++) {
@@ -40,7 +40,7 @@ final class Rest {
     }
 
     /** Waits until other processes leave the machine idle, but not longer than this. */
-    static void ofMachine(long patienceSeconds) {
+    public static void ofMachine(long patienceSeconds) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(patienceSeconds);
         OtherLoad before = OtherLoad.now();
         do {
@@ -54,7 +54,7 @@ final class Rest {
     }
 
     /** Writes the page cache of earlier runs to disk. */
-    static void ofDisk() {
+    public static void ofDisk() {
         run(List.of("sync"));
     }
 
@@ -65,7 +65,7 @@ final class Rest {
      *
      * @param dir directory on the disk to check
      */
-    static void ofSyncs(Path dir) {
+    public static void ofSyncs(Path dir) {
         try (FileChannel probe =
                 FileChannel.open(
                         dir.resolve("sync-probe"),
@@ -89,7 +89,7 @@ final class Rest {
     }
 
     /** Tells the disk which blocks are free. Does nothing if the system does not support it. */
-    static void trim(String mount) {
+    public static void trim(String mount) {
         run(List.of("fstrim", mount));
     }
 
@@ -108,7 +108,7 @@ final class Rest {
         }
     }
 
-    static double cpu(Broker broker) {
+    public static double cpu(Broker broker) {
         return broker.cpuSeconds();
     }
 }

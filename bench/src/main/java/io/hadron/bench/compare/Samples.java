@@ -3,17 +3,17 @@ package io.hadron.bench.compare;
 import java.util.List;
 
 /** The values of several runs. */
-record Samples(List<Double> sorted) {
-    Samples {
+public record Samples(List<Double> sorted) {
+    public Samples {
         sorted = sorted.stream().sorted().toList();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return sorted.isEmpty();
     }
 
     /** Returns the median; NaN = no values. */
-    double median() {
+    public double median() {
         int size = sorted.size();
         if (size == 0) {
             return Double.NaN;
@@ -24,7 +24,7 @@ record Samples(List<Double> sorted) {
     /**
      * Returns the difference between the largest and the smallest value, as a share of the median.
      */
-    double spread() {
+    public double spread() {
         return isEmpty() ? Double.NaN : (sorted.getLast() - sorted.getFirst()) / median();
     }
 }

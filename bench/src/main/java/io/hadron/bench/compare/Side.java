@@ -1,7 +1,7 @@
 package io.hadron.bench.compare;
 
 /** The compared brokers. */
-enum Side {
+public enum Side {
     HADRON,
     KAFKA,
     NATS,

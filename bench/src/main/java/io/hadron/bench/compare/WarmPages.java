@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
  * ones, and free pages may return to the host within seconds. In the page cache, the pages stay
  * with this machine, and the kernel gives them to a broker first when it needs memory.
  */
-final class WarmPages implements AutoCloseable {
+public final class WarmPages implements AutoCloseable {
     private static final int CHUNK = 4 << 20;
     private static final long LEFT_FREE_MIB = 400;
     private static final long FILE_BYTES = 1L << 40;
@@ -39,7 +39,7 @@ final class WarmPages implements AutoCloseable {
      * @param dir directory on a file system that supports sparse files
      * @param wanted if false, no memory is touched
      */
-    static WarmPages in(Path dir, boolean wanted) {
+    public static WarmPages in(Path dir, boolean wanted) {
         try {
             FileChannel channel =
                     FileChannel.open(
@@ -57,7 +57,7 @@ final class WarmPages implements AutoCloseable {
     }
 
     /** Touches the memory that is free now. Does not displace other data from the page cache. */
-    void touch() {
+    public void touch() {
         if (!wanted) {
             return;
         }
@@ -83,7 +83,7 @@ final class WarmPages implements AutoCloseable {
     }
 
     /** Returns true if the machine has dropped the touched pages; {@link #touch} then stops. */
-    boolean isLost() {
+    public boolean isLost() {
         return lost;
     }
 
