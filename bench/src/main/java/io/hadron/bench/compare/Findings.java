@@ -6,7 +6,8 @@ import java.util.List;
 
 /** Collects figures and problems, and prints each at once. */
 public final class Findings {
-    public record Figure(String name, double median, double min, double max, String bar, boolean holds) {}
+    public record Figure(
+            String name, double median, double min, double max, String bar, boolean holds) {}
 
     public record Summary(List<Figure> figures, List<String> problems) {}
 

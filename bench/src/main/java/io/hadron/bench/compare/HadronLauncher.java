@@ -43,7 +43,8 @@ public final class HadronLauncher implements Launcher {
     }
 
     /** Creates a launcher whose nodes get further settings as environment variables. */
-    public HadronLauncher(Path launcher, String moreConfig, int nodes, Map<String, String> variables) {
+    public HadronLauncher(
+            Path launcher, String moreConfig, int nodes, Map<String, String> variables) {
         this.variables = variables;
         this.launcher = launcher;
         this.moreConfig = moreConfig;

@@ -2,7 +2,6 @@ package io.hadron.bench.load;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Consumes an existing stream with a consumer group. Measures the time from the first record to the
@@ -10,8 +9,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ConsumeLoad {
     private static final Duration POLL = Duration.ofMillis(200);
-
-    private static final int SETTLE_POLLS = 25;
 
     private final LoadSpec spec;
     private final LoadDriver driver;
@@ -33,10 +30,7 @@ public final class ConsumeLoad {
         Intake intake = new Intake(spec.work().records(), 0);
         Stopwatch.Span span = consume(group, intake, watch);
         Failures failures = new Failures();
-        long left = awaitConfirmed(group);
-        if (left > 0) {
-            failures.add(new IllegalStateException(left + " records are not acknowledged"));
-        }
+        StoredAcks.check(driver, group).ifPresent(failures::add);
         LoadResult result =
                 LoadResult.of(
                         span,
@@ -45,20 +39,6 @@ public final class ConsumeLoad {
                         new Latency(0, 0, 0, 0, 0),
                         failures);
         return result.with(intake.check.arrival());
-    }
-
-    /**
-     * Waits until the broker reports that all records are acknowledged. Returns the number of
-     * records left. The reported number may lag behind.
-     */
-    private long awaitConfirmed(String group) {
-        long end = System.nanoTime() + POLL.multipliedBy(SETTLE_POLLS).toNanos();
-        long left = driver.unconfirmed(group);
-        while (left > 0 && System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(POLL.toNanos());
-            left = driver.unconfirmed(group);
-        }
-        return left;
     }
 
     private Stopwatch.Span consume(String group, Intake intake, Stopwatch watch) {

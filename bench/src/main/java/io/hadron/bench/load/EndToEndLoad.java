@@ -29,7 +29,7 @@ public final class EndToEndLoad {
         Failures failures = new Failures();
         TimedIntake intake = new TimedIntake(spec.work().records());
         try (Sender sender = driver.sender();
-                Receiver receiver = driver.groupReceiver(spec.consumption().group())) {
+                Receiver receiver = driver.handlerReceiver(spec.consumption().group())) {
             // Joining a group takes a while and must not be measured.
             sender.send(payload().value(-1, System.nanoTime()), ignored -> {});
             sender.flush();
@@ -49,6 +49,7 @@ public final class EndToEndLoad {
             producer.join();
         }
         Stopwatch.Span span = watch.end();
+        StoredAcks.check(driver, spec.consumption().group()).ifPresent(failures::add);
         return LoadResult.of(
                         span,
                         intake.check.distinct(),

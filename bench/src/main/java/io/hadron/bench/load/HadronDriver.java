@@ -1,6 +1,7 @@
 package io.hadron.bench.load;
 
 import io.hadron.client.Acks;
+import io.hadron.client.Consumer;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Partitioner;
@@ -67,6 +68,15 @@ public final class HadronDriver implements LoadDriver {
 
     @Override
     public Receiver groupReceiver(String group) {
+        return new HadronReceiver(join(group), spec.consumption().ack(), spec.consumption().poll());
+    }
+
+    @Override
+    public Receiver handlerReceiver(String group) {
+        return new HadronHandler(join(group), spec.consumption().ack(), spec.consumption().poll());
+    }
+
+    private Consumer join(String group) {
         LoadSpec.Consumption consumption = spec.consumption();
         int perPartition = Math.max(1, consumption.inFlight() / spec.target().partitions());
         apply(
@@ -76,13 +86,10 @@ public final class HadronDriver implements LoadDriver {
                 spec: {stream: %s, start: first, maxInFlight: %d}
                 """
                         .formatted(namespace(), group, name(), perPartition));
-        return new HadronReceiver(
-                client.subscription(spec.target().stream())
-                        .group(group)
-                        .maxInFlight(consumption.inFlight())
-                        .open(),
-                consumption.ack(),
-                consumption.poll());
+        return client.subscription(spec.target().stream())
+                .group(group)
+                .maxInFlight(consumption.inFlight())
+                .open();
     }
 
     @Override

@@ -12,6 +12,11 @@ public interface LoadDriver extends AutoCloseable {
     /** Joins a consumer group that starts at the first record. */
     Receiver groupReceiver(String group);
 
+    /** Joins a group like {@link #groupReceiver}, but awaits no ack, as a handler does not. */
+    default Receiver handlerReceiver(String group) {
+        return groupReceiver(group);
+    }
+
     /** Reads all records from the first one on, without a consumer group. */
     Receiver reader();
 
