@@ -6,12 +6,19 @@ import java.util.List;
  * Operations that become visible and durable together. They are applied in order.
  *
  * @param ops at least one; the list is not copied and must not change afterwards
- * @param followed whether another write is expected at once; the store may wait a moment, so that
- *     both share a sync
  */
-public record StoreWrite(List<StoreOp> ops, WriteCompletion completion, boolean followed) {
+public record StoreWrite(List<StoreOp> ops, WriteCompletion completion, Haste haste) {
+    /** How long the store may wait for another write, so that both share a sync. */
+    public enum Haste {
+        AT_ONCE,
+        /** A moment, because another write is expected at once. */
+        FOLLOWED,
+        /** Some milliseconds, because no caller waits for this write. */
+        PATIENT
+    }
+
     public StoreWrite(List<StoreOp> ops, WriteCompletion completion) {
-        this(ops, completion, false);
+        this(ops, completion, Haste.AT_ONCE);
     }
 
     public StoreWrite {

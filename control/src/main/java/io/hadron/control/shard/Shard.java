@@ -3,6 +3,7 @@ package io.hadron.control.shard;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
+import io.hadron.storage.StoreWrite.Haste;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -34,6 +35,7 @@ public abstract class Shard implements Executor {
     private List<StoreOp> ops = new ArrayList<>();
     private List<Runnable> whenDurable = new ArrayList<>();
     private @Nullable Runnable afterTurn;
+    private int patientOps;
     private long timerOrder;
     private int cancelledTimers;
 
@@ -132,11 +134,16 @@ public abstract class Shard implements Executor {
         if (ops.isEmpty()) {
             return;
         }
+        Haste haste =
+                patientOps == ops.size()
+                        ? Haste.PATIENT
+                        : followed ? Haste.FOLLOWED : Haste.AT_ONCE;
+        patientOps = 0;
         List<StoreOp> batch = ops;
         List<Runnable> durable = whenDurable;
         ops = new ArrayList<>();
         whenDurable = new ArrayList<>();
-        store.submit(new StoreWrite(batch, () -> executeHere(() -> runAll(durable)), followed));
+        store.submit(new StoreWrite(batch, () -> executeHere(() -> runAll(durable)), haste));
     }
 
     private void runAll(List<Runnable> actions) {
@@ -248,6 +255,14 @@ public abstract class Shard implements Executor {
         checkThread();
         ops.add(op);
         whenDurable.add(durable);
+    }
+
+    /**
+     * Notes that no caller waits for the last operation, so it may share the sync of a later write.
+     */
+    public final void lastCanWait() {
+        checkThread();
+        patientOps++;
     }
 
     /** The newest batches of this shard's partitions. */

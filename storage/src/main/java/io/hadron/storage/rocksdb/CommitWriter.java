@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -28,7 +29,7 @@ import org.rocksdb.WriteOptions;
  * write-ahead log and to tables.
  */
 final class CommitWriter {
-    private static final long FOLLOWER_NANOS = 200_000;
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** A commit with more writes does not wait for another: it already shares its sync. */
     private static final int FOLLOWED_WRITES = 4;
@@ -54,7 +55,7 @@ final class CommitWriter {
     private final @Nullable WalPreallocator preallocator;
 
     private final NativeScope scope = new NativeScope();
-    private final Queue<StoreWrite> queue = new ConcurrentLinkedQueue<>();
+    private final WriteQueue queue;
     private final Queue<InternalWrite> internalWrites = new ConcurrentLinkedQueue<>();
     private final List<InternalWrite> internalWritesTaken = new ArrayList<>();
 
@@ -65,7 +66,6 @@ final class CommitWriter {
     private final Thread thread;
     private final LongAdder submitted = new LongAdder();
 
-    private volatile boolean idle;
     private volatile boolean stopping;
     private volatile boolean ended;
     private volatile long writtenSequence;
@@ -105,6 +105,11 @@ final class CommitWriter {
         this.writtenSequence = engine.db().getLatestSequenceNumber();
         this.thread = new Thread(this::run, "hadron-storage-writer");
         this.thread.setDaemon(true);
+        this.queue =
+                new WriteQueue(
+                        thread,
+                        sync ? PATIENCE_NANOS : 0,
+                        () -> stopping || !internalWrites.isEmpty());
     }
 
     void start() {
@@ -115,7 +120,6 @@ final class CommitWriter {
         submitted.increment();
         queuedBytes.addAndGet(payloadBytes(write));
         queue.add(write);
-        wake();
     }
 
     private static long payloadBytes(StoreWrite write) {
@@ -136,14 +140,7 @@ final class CommitWriter {
         if (ended) {
             endInternalWrites();
         } else {
-            wake();
-        }
-    }
-
-    private void wake() {
-        if (idle) {
-            idle = false;
-            LockSupport.unpark(thread);
+            queue.wake();
         }
     }
 
@@ -188,20 +185,8 @@ final class CommitWriter {
      * stop.
      */
     private @Nullable StoreWrite take() {
-        while (true) {
-            StoreWrite write = queue.poll();
-            if (write != null || !internalWrites.isEmpty()) {
-                return write;
-            }
-            idle = true;
-            if (queue.isEmpty() && internalWrites.isEmpty()) {
-                if (stopping) {
-                    return null;
-                }
-                LockSupport.park(this);
-            }
-            idle = false;
-        }
+        queue.await();
+        return queue.poll();
     }
 
     /**
@@ -225,12 +210,8 @@ final class CommitWriter {
 
     /** Returns the next queued write, or null. It waits briefly for a write that was announced. */
     private @Nullable StoreWrite after(StoreWrite write) {
-        if (sync && write.followed() && taken.size() <= FOLLOWED_WRITES && queue.isEmpty()) {
-            idle = true;
-            if (queue.isEmpty()) {
-                LockSupport.parkNanos(this, FOLLOWER_NANOS);
-            }
-            idle = false;
+        if (sync && write.haste() == StoreWrite.Haste.FOLLOWED && taken.size() <= FOLLOWED_WRITES) {
+            queue.awaitFollower();
         }
         return queue.poll();
     }
