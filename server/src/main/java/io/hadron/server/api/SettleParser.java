@@ -23,6 +23,9 @@ final class SettleParser extends AbstractParser<SettleRequest> {
     private static final int SETTLEMENT =
             SettleRequest.SETTLEMENTS_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
+    private static final int UNAWAITED =
+            SettleRequest.UNAWAITED_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_VARINT;
+
     private SettleParser() {}
 
     @Override
@@ -33,6 +36,8 @@ final class SettleParser extends AbstractParser<SettleRequest> {
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
                 if (tag == CHANNEL) {
                     request.setChannel(in.readFixed64());
+                } else if (tag == UNAWAITED) {
+                    request.setUnawaited(in.readBool());
                 } else if (tag == SETTLEMENT
                         && request.getSettlementsCount() <= ConsumerLimits.MAX_SETTLE_ITEMS) {
                     request.addSettlements(in.readMessage(Settlement.parser(), registry));

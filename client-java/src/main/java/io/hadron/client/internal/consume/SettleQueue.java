@@ -126,8 +126,12 @@ final class SettleQueue {
         return request.build();
     }
 
-    /** Removes the waiting settlements and returns them as a request; null = none. */
-    @Nullable Parcel drain(long channel) {
+    /**
+     * Removes the waiting settlements and returns them as a request; null = none.
+     *
+     * @param patient true if the answer may come late, unless a caller waits for it
+     */
+    @Nullable Parcel drain(long channel, boolean patient) {
         List<Run> acks;
         List<Run> begun;
         List<Settling> rest;
@@ -159,6 +163,7 @@ final class SettleQueue {
         addRuns(request, acks, Verdict.ACK);
         int takesFrom = request.getSettlementsCount();
         addRuns(request, begun, Verdict.TAKE);
+        request.setUnawaited(patient && rest.isEmpty());
         return new Parcel(request.build(), rest, takesFrom, taken);
     }
 

@@ -124,7 +124,9 @@ final class SettleSender {
                     .schedule(sendSettlements, GAP_NANOS - sinceLast, TimeUnit.NANOSECONDS);
             return;
         }
-        SettleQueue.Parcel parcel = queue.drain(channel);
+        // Late answers must not use up the requests, since those also return credit.
+        SettleQueue.Parcel parcel =
+                queue.drain(channel, requests < MAX_REQUESTS / 2 && settledActions.isEmpty());
         if (parcel != null) {
             lastSendNanos = System.nanoTime();
             send(parcel);
@@ -227,7 +229,7 @@ final class SettleSender {
     }
 
     private void loseSettlements(HadronException why) {
-        SettleQueue.Parcel parcel = queue.drain(channel);
+        SettleQueue.Parcel parcel = queue.drain(channel, false);
         while (parcel != null) {
             HadronException error =
                     Failures.of(
@@ -239,7 +241,7 @@ final class SettleSender {
                 owner.reports().report("acking " + partition(), error);
             }
             parcel.waiting().forEach(settling -> refuse(settling, error));
-            parcel = queue.drain(channel);
+            parcel = queue.drain(channel, false);
         }
         List<Runnable> actions = List.copyOf(settledActions);
         settledActions.clear();

@@ -40,15 +40,16 @@ class SettleQueueTest {
         for (int i = 0; i < 100; i++) {
             queue.ack(push, 1_000 + i, 1);
         }
-        SettleQueue.Parcel parcel = queue.drain(9);
+        SettleQueue.Parcel parcel = queue.drain(9, true);
         assertThat(parcel.messages()).isEqualTo(100);
         assertThat(parcel.request().getChannel()).isEqualTo(9);
+        assertThat(parcel.request().getUnawaited()).isTrue();
         assertThat(parcel.request().getSettlementsList()).hasSize(1);
         assertThat(parcel.request().getSettlements(0).getRangesList())
                 .containsExactly(1_000L, 100L);
         assertThat(parcel.request().getSettlements(0).getTerm()).isEqualTo(3);
         assertThat(parcel.request().getSettlements(0).getEpoch()).isEqualTo(2);
-        assertThat(queue.drain(9)).isNull();
+        assertThat(queue.drain(9, true)).isNull();
     }
 
     @Test
@@ -70,7 +71,7 @@ class SettleQueueTest {
         }
         Collections.shuffle(acks, random);
         acks.forEach(ack -> queue.ack(pushes.get((int) ack[0]), ack[1], 1));
-        SettleQueue.Parcel parcel = queue.drain(1);
+        SettleQueue.Parcel parcel = queue.drain(1, true);
         assertThat(parcel.request().getSettlementsList()).as("seed %d", seed).hasSize(3);
         for (int p = 0; p < 3; p++) {
             assertThat(offsets(parcel.request().getSettlements(p)))
@@ -86,9 +87,10 @@ class SettleQueueTest {
         queue.add(Settling.of(push, 6, Verdict.REJECT, 0, "x".repeat(2_000)));
         Settling awaited = Settling.awaited(push, 7, 2, Verdict.ACK);
         queue.add(awaited);
-        SettleQueue.Parcel parcel = queue.drain(1);
+        SettleQueue.Parcel parcel = queue.drain(1, true);
         assertThat(parcel.messages()).isEqualTo(4);
         assertThat(parcel.waiting()).hasSize(2);
+        assertThat(parcel.request().getUnawaited()).isFalse();
         assertThat(parcel.request().getSettlements(0).getReason()).hasSize(1_000);
         assertThat(offsets(parcel.request().getSettlements(1))).containsExactly(7L, 8L);
         assertThat(offsets(parcel.request().getSettlements(2))).containsExactly(5L);
@@ -102,11 +104,11 @@ class SettleQueueTest {
         }
         int total = 0;
         int parcels = 0;
-        SettleQueue.Parcel parcel = queue.drain(1);
+        SettleQueue.Parcel parcel = queue.drain(1, true);
         while (parcel != null) {
             total += parcel.messages();
             parcels++;
-            parcel = queue.drain(1);
+            parcel = queue.drain(1, true);
         }
         assertThat(total).isEqualTo(120_000);
         assertThat(parcels).isEqualTo(3);
