@@ -26,4 +26,9 @@ interface ConsumerReply {
      * #settled} follows.
      */
     default void decided(List<SettleResult> results) {}
+
+    /** False if no caller waits for the reply, so that its entries need no sync of their own. */
+    default boolean isAwaited() {
+        return true;
+    }
 }

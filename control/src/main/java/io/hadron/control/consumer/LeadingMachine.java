@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.consumer.UnwrittenEntries.Urgency;
 import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
@@ -271,7 +272,7 @@ final class LeadingMachine {
      */
     private void take(ConsumerStep step, List<StoredBatch> batches, ConsumerReply reply) {
         boolean delivers = false;
-        boolean waits = false;
+
         for (ConsumerEffect effect : step.effects()) {
             if (effect instanceof ConsumerEffect.Deliver deliver) {
                 delivers = true;
@@ -280,23 +281,39 @@ final class LeadingMachine {
             if (early.admits(effect)) {
                 performNow(effect, batches, reply);
             } else {
-                waits |= !(effect instanceof ConsumerEffect.CommitApplied);
+                entries.need(urgencyOf(effect, step, reply));
                 pending.add(
                         () -> performLater(effect, batches, reply),
                         () -> drop(effect, batches, reply));
             }
         }
-        entries.add(step, waits || early.isNearlyFull());
+        entries.add(step.entries());
+        if (early.isNearlyFull() || (step.effects().isEmpty() && !step.entries().isEmpty())) {
+            entries.need(Urgency.AWAITED);
+        }
         if (!delivers) {
             batches.forEach(batch -> batch.payload().release());
         }
         queueFlush();
     }
 
+    private static Urgency urgencyOf(
+            ConsumerEffect effect, ConsumerStep step, ConsumerReply reply) {
+        return switch (effect) {
+            case ConsumerEffect.CommitApplied _ -> Urgency.APPLIED;
+            case ConsumerEffect.SettleReply _ when !reply.isAwaited() -> Urgency.UNAWAITED;
+            // The answer to a grant of credit goes to nobody.
+            case ConsumerEffect.Reply _
+                    when reply.equals(ConsumerReply.NONE) && step.entries().isEmpty() ->
+                    Urgency.EARLY;
+            default -> Urgency.AWAITED;
+        };
+    }
+
     /** Runs an action when the whole log is committed, or {@code drop} if the term ends first. */
     void afterCommit(Runnable action, Runnable drop) {
         pending.add(action, drop);
-        entries.hurry();
+        entries.need(Urgency.AWAITED);
         queueFlush();
     }
 

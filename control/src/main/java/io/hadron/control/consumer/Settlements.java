@@ -81,6 +81,11 @@ public final class Settlements {
                         new ConsumerInput.Settle(channel.group(), member, items),
                         new ConsumerReply() {
                             @Override
+                            public boolean isAwaited() {
+                                return !request.getUnawaited();
+                            }
+
+                            @Override
                             public void outcome(ConsumerOutcome outcome) {
                                 refused(reply, outcome);
                             }

@@ -1,13 +1,14 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.journal.ConsumerJournal;
+import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.consumer.ConsumerEntry;
-import io.hadron.core.consumer.ConsumerStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnwrittenEntries {
     private static final int RECORD_BYTES = 4 << 20;
-    private static final long HOLD_MS = 5;
+
+    /** How soon entries must be durable. */
+    enum Urgency {
+        /** Hand-outs and takes, which wait for their acks. */
+        EARLY(50, true),
+        /**
+         * Acks that no caller awaits. The replicas get them at once, so a new leader knows them.
+         */
+        UNAWAITED(0, true),
+        /** The end of a transaction, for which only its controller waits. */
+        APPLIED(5, false),
+        AWAITED(0, false);
+
+        private final long holdMs;
+        private final boolean patient;
+
+        Urgency(long holdMs, boolean patient) {
+            this.holdMs = holdMs;
+            this.patient = patient;
+        }
+    }
 
     private final ConsumerJournal journal;
     private final StoredGroups stored;
@@ -25,8 +46,11 @@ final class UnwrittenEntries {
     private final StreamClock clock;
     private final Runnable flush;
     private final List<ConsumerEntry> entries = new ArrayList<>();
-    private boolean awaited;
+    private long holdMs = Urgency.EARLY.holdMs;
+    private boolean patient = true;
+    private long oldestNanos;
     private @Nullable ShardTimer timer;
+    private long timerNanos;
 
     /**
      * @param flush asks for {@link #write} at the end of a turn
@@ -44,42 +68,47 @@ final class UnwrittenEntries {
         this.flush = flush;
     }
 
-    /**
-     * Adds the entries of a step.
-     *
-     * @param effectsWait whether effects wait for the commit of the entries
-     */
-    void add(ConsumerStep step, boolean effectsWait) {
-        entries.addAll(step.entries());
-        boolean nothing = step.entries().isEmpty() && step.effects().isEmpty();
-        awaited |= effectsWait || !(nothing || step.canWait());
+    void add(List<ConsumerEntry> decided) {
+        if (entries.isEmpty() && !decided.isEmpty()) {
+            oldestNanos = shard.nanoTime();
+        }
+        entries.addAll(decided);
     }
 
-    /** Makes the next {@link #write} append all entries. */
-    void hurry() {
-        awaited = true;
+    /** Applies an urgency to all entries up to the next {@link #write}. */
+    void need(Urgency urgency) {
+        holdMs = Math.min(holdMs, urgency.holdMs);
+        patient &= urgency.patient;
     }
 
     /** Appends the entries, unless they can wait. False if some are left. */
     boolean write() {
         if (entries.isEmpty()) {
-            awaited = false;
+            clear();
             return true;
         }
-        if (!awaited) {
-            if (timer == null) {
-                timer = shard.schedule(HOLD_MS, this::heldLongEnough);
-            }
+        long leftMs = holdMs - TimeUnit.NANOSECONDS.toMillis(shard.nanoTime() - oldestNanos);
+        if (leftMs > 0) {
+            flushWithin(leftMs);
             return false;
         }
-        awaited = false;
-        if (timer != null) {
-            timer.cancel();
-            timer = null;
-        }
         appendAll();
+        clear();
         journal.takeSnapshotIfDue();
         return true;
+    }
+
+    /** The timer outlives its entries, because each new timer wakes the shard's thread. */
+    private void flushWithin(long delayMs) {
+        long dueNanos = oldestNanos + TimeUnit.MILLISECONDS.toNanos(holdMs);
+        if (timer != null) {
+            if (timerNanos - dueNanos <= 0) {
+                return;
+            }
+            timer.cancel();
+        }
+        timerNanos = dueNanos;
+        timer = shard.schedule(delayMs, this::heldLongEnough);
     }
 
     /** Appends the entries at once. Their effects are gated by the next {@link #write}. */
@@ -92,15 +121,16 @@ final class UnwrittenEntries {
 
     private void heldLongEnough() {
         timer = null;
-        awaited = true;
-        flush.run();
+        if (!entries.isEmpty()) {
+            flush.run();
+        }
     }
 
     /** Appends entries as one record, or as several in the same write if one would be too large. */
     private void record(List<ConsumerEntry> part) {
         byte[] bytes = stored.machine().encode(part);
         if (bytes.length <= RECORD_BYTES || part.size() == 1) {
-            journal.append(stored, bytes, clock.wallMs());
+            journal.append(stored, bytes, patient ? ReplicaLog.PATIENT : clock.wallMs());
         } else {
             record(part.subList(0, part.size() / 2));
             record(part.subList(part.size() / 2, part.size()));
@@ -109,6 +139,7 @@ final class UnwrittenEntries {
 
     void clear() {
         entries.clear();
-        awaited = false;
+        holdMs = Urgency.EARLY.holdMs;
+        patient = true;
     }
 }

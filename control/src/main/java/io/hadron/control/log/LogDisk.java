@@ -37,6 +37,7 @@ final class LogDisk {
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final long group;
+    private final boolean consumerLog;
     private final Shard shard;
     private final Tail tail;
     private long lowMark;
@@ -54,7 +55,8 @@ final class LogDisk {
 
     private long cutAt = Long.MAX_VALUE;
 
-    LogDisk(long group, Shard shard) {
+    LogDisk(long group, boolean consumerLog, Shard shard) {
+        this.consumerLog = consumerLog;
         this.group = group;
         this.shard = shard;
         this.tail = shard.tails().open();
@@ -103,6 +105,7 @@ final class LogDisk {
     void append(StoredBatch batch, Runnable durable) {
         remember(batch);
         shard.write(op(batch), durable);
+        notePatience(batch);
     }
 
     /** Appends the batch that starts a term, together with the updated term index. */
@@ -137,6 +140,13 @@ final class LogDisk {
                             durable.run();
                         });
             }
+            notePatience(batch);
+        }
+    }
+
+    private void notePatience(StoredBatch batch) {
+        if (consumerLog && !batch.control() && batch.maxTimestamp() == ReplicaLog.PATIENT) {
+            shard.lastCanWait();
         }
     }
 

@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaLog {
 
+    /**
+     * The timestamp of a batch in a consumer log for which no caller waits. Each replica may put
+     * off its sync until a later write. No version uses the timestamps of these logs otherwise.
+     */
+    public static final long PATIENT = 0;
+
     private final long group;
     private final boolean cached;
     private final Shard shard;
@@ -68,7 +74,7 @@ public final class ReplicaLog {
         this.shard = shard;
         this.services = services;
         this.listener = services.host().tap().between(this, listener);
-        this.disk = new LogDisk(group, shard);
+        this.disk = new LogDisk(group, !cached, shard);
         this.givenUp = new GivenUp(group, services.self(), services.reports(), shard);
         this.machine = open(state, knownCommitted);
         this.sender = new LogSender(this, shard, services);

@@ -130,9 +130,4 @@ public sealed interface ConsumerEffect {
      *     after all
      */
     record CreditChanged(long member, long delivery, long messages) implements ConsumerEffect {}
-
-    /** Whether the entries before this effect may stay unwritten for a moment. */
-    default boolean canWait() {
-        return isEarly() || this instanceof CommitApplied;
-    }
 }

@@ -13,14 +13,6 @@ import java.util.List;
  */
 public record ConsumerStep(List<ConsumerEntry> entries, List<ConsumerEffect> effects) {
 
-    /**
-     * Whether the driver may delay appending the entries by some milliseconds, because no client
-     * waits for them. The order of the entries must not change.
-     */
-    public boolean canWait() {
-        return !effects.isEmpty() && effects.stream().allMatch(ConsumerEffect::canWait);
-    }
-
     static final ConsumerStep NOTHING = new ConsumerStep(List.of(), List.of());
 
     public ConsumerStep {

@@ -134,7 +134,7 @@ class TakenMessagesTest {
                                                         OffsetRanges.of(0, 1),
                                                         false))),
                                 rig.nowMs());
-        assertThat(step.canWait()).isTrue();
+        assertThat(step.effects()).isNotEmpty().allMatch(ConsumerEffect::isEarly);
         assertThat(step.entries()).hasSize(1);
     }
 

@@ -221,6 +221,8 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
                         SettleRequest.newBuilder()
                                 .setChannel(CHANNEL)
                                 .addSettlements(settlement)
+                                .setUnawaited(
+                                        settlement.getVerdict() == Verdict.ACK && number % 2 == 0)
                                 .build(),
                         Reply.of(
                                 response -> settled(number, response),
