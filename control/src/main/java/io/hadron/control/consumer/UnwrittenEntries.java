@@ -92,9 +92,18 @@ final class UnwrittenEntries {
             flushWithin(leftMs);
             return false;
         }
+        // A snapshot may take long, so it waits for a write on the shard's own thread.
+        if (shard.isBorrowed() && journal.isSnapshotDue()) {
+            shard.execute(flush);
+            return false;
+        }
         appendAll();
         clear();
-        journal.takeSnapshotIfDue();
+        if (shard.isBorrowed()) {
+            journal.countHeap();
+        } else {
+            journal.takeSnapshotIfDue();
+        }
         return true;
     }
 

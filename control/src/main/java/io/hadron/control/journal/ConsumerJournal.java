@@ -179,9 +179,17 @@ public final class ConsumerJournal {
     public void committed(long end) {
         if (leading) {
             snapshots.committed(end);
-        } else if (applied >= end || fresh.from(applied) != null) {
+        } else if (applied >= end
+                || (fresh.from(applied) != null && (fresh.areFew() || !shard.isBorrowed()))) {
             follow(end);
-        } else if (!followQueued) { // only the shard's own thread reads from disk
+        } else {
+            onOwnThread();
+        }
+    }
+
+    /** Only the shard's own thread reads from disk, replays much, or takes a snapshot. */
+    private void onOwnThread() {
+        if (!followQueued) {
             followQueued = true;
             shard.execute(() -> {
                 followQueued = false;
@@ -193,7 +201,12 @@ public final class ConsumerJournal {
     private void follow(long end) {
         if (!leading && !closed && !stale && !damaged && !lost) {
             boolean _ = catchUp(end);
-            if (!lost && snapshots.isDue(machines)) {
+            if (lost || !snapshots.isDue(machines)) {
+                return;
+            }
+            if (shard.isBorrowed()) {
+                onOwnThread();
+            } else {
                 snapshots.take(machines, applied);
                 snapshots.committed(applied);
             }
@@ -360,6 +373,10 @@ public final class ConsumerJournal {
             drivers.forEach(LogMachine::appendAll);
             snapshots.take(machines, log.endOffset());
         }
+    }
+
+    public boolean isSnapshotDue() {
+        return snapshots.isDue(machines);
     }
 
     /** Counts the heap that a leader has taken in this turn. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FreshRecords {
     private static final long MAX_BYTES = 4L << 20;
+    private static final long FEW_BYTES = 16 << 10;
 
     private final Deque<StoredBatch> batches = new ArrayDeque<>();
     private long bytes;
@@ -47,6 +48,11 @@ final class FreshRecords {
     long firstOffset() {
         StoredBatch first = batches.peek();
         return first == null ? Long.MAX_VALUE : first.baseOffset();
+    }
+
+    /** True if a replay of all batches is a short task. */
+    boolean areFew() {
+        return bytes <= FEW_BYTES;
     }
 
     void clear() {

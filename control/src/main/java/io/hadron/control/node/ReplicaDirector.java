@@ -251,7 +251,7 @@ public final class ReplicaDirector implements ControllerListener {
         }
         PeerPayload payload = Arrivals.check(message, bytes);
         Runnable task = () -> log.received(from, message, payload);
-        if (log.isCached() && payload instanceof PeerPayload.Records) {
+        if (payload instanceof PeerPayload.Records) {
             log.shard().executeHere(task);
         } else {
             log.shard()

@@ -66,6 +66,11 @@ public abstract class Shard implements Executor {
     /** Whether the calling thread runs the current turn. */
     protected abstract boolean isTurnOfCaller();
 
+    /** True in a turn of {@link #executeHere} on the caller's thread, which must not take long. */
+    public boolean isBorrowed() {
+        return false;
+    }
+
     /** Takes the next task from the inbox, or returns null. */
     protected abstract @Nullable Runnable poll();
 

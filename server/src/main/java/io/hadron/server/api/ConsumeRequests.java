@@ -7,6 +7,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers subscribe and settle requests of consumers, on the partition's shard. */
 final class ConsumeRequests {
+    /** Such a request takes less time than the wake of a shard. */
+    private static final int FEW_SETTLEMENTS = 8;
+
     private static final int MAX_MEMBER_NAME = 256;
 
     private final PartitionLookup lookup;
@@ -176,16 +180,20 @@ final class ConsumeRequests {
                     "this connection has no delivery channel " + header.getChannel());
         }
         Reply<SettleResponse> reply = call.reply();
-        member.consumers
-                .partition()
-                .shard()
-                .execute(() -> {
+        Runnable task =
+                () -> {
                     if (member.consumers.isLeading()) {
                         new Settlements(member.consumers, traffic)
                                 .settle(member.number, header, reply);
                     } else {
                         reply.fail(member.consumers.notLeading());
                     }
-                });
+                };
+        Shard shard = member.consumers.partition().shard();
+        if (header.getSettlementsCount() <= FEW_SETTLEMENTS) {
+            shard.executeHere(task);
+        } else {
+            shard.execute(task);
+        }
     }
 }

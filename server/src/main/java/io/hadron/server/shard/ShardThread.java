@@ -103,6 +103,11 @@ public final class ShardThread extends Shard implements AutoCloseable {
     }
 
     @Override
+    public boolean isBorrowed() {
+        return !Thread.currentThread().equals(thread);
+    }
+
+    @Override
     protected @Nullable Runnable poll() {
         return inbox.poll();
     }
