@@ -12,6 +12,7 @@ import io.hadron.server.auth.Authentication.Accepted;
 import io.hadron.server.auth.Authentication.Refused;
 import io.hadron.server.auth.Confirmations;
 import io.hadron.server.auth.Credentials;
+import io.hadron.server.auth.NextSweep;
 import io.hadron.server.auth.Proof;
 import io.hadron.server.oidc.SignedTokens;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 public final class Admissions {
     private final Api api;
     private final AuthParts parts;
+    private final NextSweep nextSweep;
     private final Map<ApiConnection, Pass> passes = new ConcurrentHashMap<>();
     private final AtomicLong checkedVersion = new AtomicLong(-1);
     private final LongAdder refused = new LongAdder();
@@ -38,6 +40,7 @@ public final class Admissions {
     Admissions(Api api, AuthParts parts) {
         this.api = api;
         this.parts = parts;
+        this.nextSweep = new NextSweep(parts.clocks);
     }
 
     /**
@@ -172,6 +175,7 @@ public final class Admissions {
 
     /** Called on each change of the metadata. */
     void changed() {
+        nextSweep.atOnce();
         long version = parts.access.get().version();
         if (checkedVersion.getAndSet(version) != version) {
             api.handlers.virtualThreads.execute(() -> {
@@ -185,13 +189,24 @@ public final class Admissions {
      * Ends expired connections, and stores the uses of tokens. An open connection counts as a use.
      */
     public void tick() {
-        for (Pass pass : passes.values()) {
-            check(pass);
-            parts.uses.note(pass.accepted().proof());
+        if (nextSweep.begin()) {
+            sweep();
         }
         parts.uses.flush();
         if (parts.config.mode() != SecurityMode.OPEN) {
             parts.authenticator.refreshIssuers();
+        }
+    }
+
+    private void sweep() {
+        try {
+            for (Pass pass : passes.values()) {
+                check(pass);
+                parts.uses.note(pass.accepted().proof());
+            }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            nextSweep.atOnce(); // the expiries of the remaining passes are not noted
+            throw e;
         }
     }
 
@@ -209,6 +224,7 @@ public final class Admissions {
         synchronized (pass) {
             Failure lapse = pass.lapse(parts.access.get());
             if (lapse == null) {
+                nextSweep.notAfter(pass.expiry());
                 return;
             }
             Caller caller = pass.caller();

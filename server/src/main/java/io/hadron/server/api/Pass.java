@@ -37,6 +37,10 @@ final class Pass {
         return accepted;
     }
 
+    synchronized Expiry expiry() {
+        return expiry;
+    }
+
     /** Returns the reason why the credentials no longer hold, or null. */
     synchronized @Nullable Failure lapse(AccessView access) {
         return expiry.hasCome()

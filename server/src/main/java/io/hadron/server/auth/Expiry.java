@@ -20,6 +20,14 @@ public final class Expiry {
         this.sinceMs = clocks.steadyMs().getAsLong();
     }
 
+    long wallMs() {
+        return expiresMs;
+    }
+
+    long steadyMs() {
+        return sinceMs + lifetimeMs;
+    }
+
     public boolean hasCome() {
         return expiresMs != 0
                 && (clocks.wall().millis() >= expiresMs
