@@ -193,13 +193,13 @@ public final class BatchBuilder {
                 RecordBatchLayout.TRANSACTIONAL_FLAG);
     }
 
-    /** Copies the unfinished batch to the start of a larger buffer, and continues there. */
+    /** Copies the unfinished batch to the position of a larger buffer, and continues there. */
     public void moveTo(ByteBuffer larger) {
         BatchView.requireBigEndian(larger);
-        larger.put(0, requireBegun(), start, at - start);
+        larger.put(larger.position(), requireBegun(), start, at - start);
         buffer = larger;
-        at -= start;
-        start = 0;
+        at += larger.position() - start;
+        start = larger.position();
         limit = larger.limit();
     }
 

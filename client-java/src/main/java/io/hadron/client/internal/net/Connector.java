@@ -152,11 +152,12 @@ public final class Connector {
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.SO_KEEPALIVE, true)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) attempt().toMillis())
+                        .option(ChannelOption.ALLOCATOR, SocketBuffers.SHARED)
                         // Netty's default buffer sizes are very slow with large frames on some
                         // kernels.
                         .option(
                                 ChannelOption.RECVBUF_ALLOCATOR,
-                                new AdaptiveRecvByteBufAllocator(2048, 16_384, 65_536))
+                                new AdaptiveRecvByteBufAllocator(2 << 10, 2 << 10, 256 << 10))
                         .handler(
                                 tls == null
                                         ? handler

@@ -2,6 +2,7 @@ package io.hadron.client.internal.net;
 
 import io.hadron.proto.NativeAccess;
 import io.netty.channel.Channel;
+import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -16,6 +17,9 @@ import java.util.concurrent.ThreadFactory;
 public enum Transport {
     EPOLL(EpollSocketChannel.class),
     NIO(NioSocketChannel.class);
+
+    /** Sockets that one wake of a loop reports. Netty's default takes 48 KiB. */
+    private static final int EPOLL_EVENTS = 256;
 
     private final Class<? extends Channel> channelType;
 
@@ -37,7 +41,10 @@ public enum Transport {
         return new MultiThreadIoEventLoopGroup(
                 threads,
                 names,
-                this == EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+                this == EPOLL
+                        ? EpollIoHandler.newFactory(
+                                EPOLL_EVENTS, DefaultSelectStrategyFactory.INSTANCE)
+                        : NioIoHandler.newFactory());
     }
 
     Class<? extends Channel> channelType() {

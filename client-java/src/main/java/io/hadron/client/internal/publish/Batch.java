@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records of one partition that are sent together. The batch owns direct memory that starts with
- * room for the frame's head, so that the request is one buffer and is never copied.
+ * room for the frame's head, so that the request is one buffer and is never copied. The memory
+ * grows with the records.
  *
  * <p>While the batch is being filled, the lock of its queue protects it. Afterwards, only the event
  * loop uses it.
@@ -44,8 +45,15 @@ final class Batch {
      */
     private static final int TIMED_RECORDS = 48;
 
-    private final ByteBuf memory;
-    private final ByteBuffer bytes;
+    private static final int FIRST_BYTES = 1 << 10;
+
+    /** Beyond this size the memory grows to the capacity in one step, which saves copies. */
+    private static final int DOUBLING_BYTES = 64 << 10;
+
+    private final int capacity;
+    private ByteBuf memory;
+    private ByteBuffer bytes;
+    private boolean memoryWasNeeded;
     private final BatchBuilder builder;
     private ReceiptCallback[] callbacks = new ReceiptCallback[16];
     private final BitSet byCount = new BitSet();
@@ -60,9 +68,15 @@ final class Batch {
     private boolean expired;
     private int attempts;
 
-    Batch(int batchBytes, BatchCodec codec) {
-        memory = Unpooled.directBuffer(HEADROOM + batchBytes, HEADROOM + batchBytes);
-        bytes = memory.nioBuffer(0, HEADROOM + batchBytes);
+    /**
+     * @param recordBytes room for the first record; 0 = unknown
+     */
+    Batch(int batchBytes, int recordBytes, BatchCodec codec) {
+        capacity = HEADROOM + batchBytes;
+        memory =
+                Unpooled.directBuffer(
+                        Math.min(capacity, Math.max(FIRST_BYTES, HEADROOM + recordBytes)));
+        bytes = memory.nioBuffer(0, memory.capacity());
         builder = new BatchBuilder(codec);
     }
 
@@ -71,8 +85,36 @@ final class Batch {
         return filledNanos;
     }
 
+    /** Returns the size that the memory may reach. */
     int capacity() {
+        return capacity;
+    }
+
+    int allocatedBytes() {
         return bytes.capacity();
+    }
+
+    /** Returns whether records have needed that much memory since the last call. */
+    boolean takeWasNeeded() {
+        boolean needed = memoryWasNeeded;
+        memoryWasNeeded = false;
+        return needed;
+    }
+
+    /** Moves the records to larger memory. Returns false if the batch has reached its capacity. */
+    private boolean grow() {
+        int size = bytes.capacity();
+        if (size == capacity) {
+            return false;
+        }
+        ByteBuf larger =
+                Unpooled.directBuffer(
+                        size < DOUBLING_BYTES ? Math.min(2 * size, capacity) : capacity);
+        bytes = larger.nioBuffer(0, larger.capacity());
+        builder.moveTo(bytes.position(HEADROOM));
+        memory.release();
+        memory = larger;
+        return true;
     }
 
     /** Empties the batch to fill it again. */
@@ -103,8 +145,10 @@ final class Batch {
             List<RecordHeader> headers,
             boolean dependsOnCount,
             ReceiptCallback callback) {
-        if (!builder.tryAppend(timestamp, event.key(), event.value(), headers)) {
-            return false;
+        while (!builder.tryAppend(timestamp, event.key(), event.value(), headers)) {
+            if (!grow()) {
+                return false;
+            }
         }
         added(callback, dependsOnCount);
         return true;
@@ -116,9 +160,11 @@ final class Batch {
      * @return false if the batch has no room for the record
      */
     boolean append(RecordView record, Repacking.Taken taken) {
-        if (!builder.tryAppend(
+        while (!builder.tryAppend(
                 record.timestamp(), record.key(), record.value(), record.headers())) {
-            return false;
+            if (!grow()) {
+                return false;
+            }
         }
         added(taken.callback(), taken.byCount());
         return true;
@@ -214,6 +260,8 @@ final class Batch {
     /** Sets the batch's producer and sequence number, and encodes the batch on the first call. */
     void stamp(ProducerStamp stamp, Compression compression) {
         if (builtBytes == 0) {
+            memoryWasNeeded |=
+                    4L * builder.sizeBytes() > Math.min(bytes.capacity(), DOUBLING_BYTES);
             builtBytes = builder.build(stamp, compression).remaining();
         } else {
             BatchView.setProducer(bytes.clear(), HEADROOM, stamp);

@@ -2,6 +2,9 @@ package io.hadron.client.internal.publish;
 
 import io.hadron.proto.batch.BatchCodec;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -10,9 +13,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The memory of a publisher. Batches of the usual size are reused, the newest first, since its
  * memory is likely cached. Larger batches hold single large records. The total stays below the
- * limit, except for one record at a time that is larger than the limit itself. Any thread.
+ * limit, except for one record at a time that is larger than the limit itself. A batch counts with
+ * its capacity, so it can grow without asking. Any thread.
  */
 final class BatchMemory {
+    /** Free batches that were not needed for this long give their memory back. */
+    static final long SHRINK_MS = 10_000;
+
+    private static final int KEPT_BYTES = 32 << 10;
+
+    private final Executor later;
     private final int batchBytes;
     private final long limit;
     private final BatchCodec codec;
@@ -26,8 +36,13 @@ final class BatchMemory {
     private long oversizeBytes;
 
     private boolean closed;
+    private boolean shrinking;
 
-    BatchMemory(int batchBytes, long limit, BatchCodec codec) {
+    /**
+     * @param later runs a task after {@link #SHRINK_MS}
+     */
+    BatchMemory(int batchBytes, long limit, BatchCodec codec, Executor later) {
+        this.later = later;
         this.batchBytes = batchBytes;
         this.limit = limit;
         this.codec = codec;
@@ -67,7 +82,7 @@ final class BatchMemory {
                 freeBytes -= batch.capacity();
             } else {
                 trim(size);
-                batch = new Batch(size, codec);
+                batch = new Batch(size, bytes, codec);
             }
             if (isOversize(size)) {
                 oversizeBytes += batch.capacity();
@@ -92,7 +107,7 @@ final class BatchMemory {
         lock.lock();
         try {
             int size = Math.max(bytes, batchBytes);
-            Batch batch = new Batch(size, codec);
+            Batch batch = new Batch(size, bytes, codec);
             if (isOversize(size)) {
                 oversizeBytes += batch.capacity();
             } else {
@@ -156,11 +171,44 @@ final class BatchMemory {
             } else {
                 free.addLast(batch);
                 freeBytes += batch.capacity();
+                shrinkLater();
             }
             room.signalAll();
         } finally {
             lock.unlock();
         }
+    }
+
+    private void shrinkLater() {
+        if (!shrinking) {
+            shrinking = true;
+            later.execute(this::shrink);
+        }
+    }
+
+    private void shrink() {
+        List<Batch> surplus = new ArrayList<>();
+        lock.lock();
+        try {
+            shrinking = false;
+            long keptBytes = 0;
+            for (int left = free.size(); left > 0; left--) {
+                Batch batch = free.removeLast();
+                if (batch.takeWasNeeded() || keptBytes + batch.allocatedBytes() <= KEPT_BYTES) {
+                    keptBytes += batch.allocatedBytes();
+                    free.addFirst(batch);
+                } else {
+                    freeBytes -= batch.capacity();
+                    surplus.add(batch);
+                }
+            }
+            if (keptBytes > KEPT_BYTES) {
+                shrinkLater();
+            }
+        } finally {
+            lock.unlock();
+        }
+        surplus.forEach(Batch::free);
     }
 
     void close() {

@@ -44,7 +44,12 @@ public final class PublisherOpening {
         int share = options.bufferBytes() / (2 * partitions) - Batch.HEADROOM;
         int usual = Math.min(options.batchBytes(), Math.max(SMALLEST_BATCH, share));
         usual = maxBatchBytes == 0 ? usual : Math.min(usual, maxBatchBytes);
-        BatchMemory memory = new BatchMemory(usual, options.bufferBytes(), lane.codec());
+        BatchMemory memory =
+                new BatchMemory(
+                        usual,
+                        options.bufferBytes(),
+                        lane.codec(),
+                        task -> lane.later(BatchMemory.SHRINK_MS, task));
         SendLoop loop = new SendLoop(lane, stream, options, memory);
         return loop.newIdentity()
                 .thenApply(identity -> {
