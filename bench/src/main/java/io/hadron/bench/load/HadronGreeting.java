@@ -12,6 +12,8 @@ import io.hadron.proto.tls.TlsFiles;
 import io.hadron.proto.tls.TlsMaterial;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
+import io.hadron.proto.wire.Welcome;
+import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,9 +32,10 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a bare socket through TLS and HELLO. */
+/** Takes a bare socket through TLS and HELLO, and lets it rest as the Java client does. */
 public final class HadronGreeting implements IdleConnections.Greeting {
     private static final int MAX_ANSWER_BYTES = 64 << 10;
+    private static final int BEAT_BYTES = 64;
 
     private final ClientOptions options;
     private final InetSocketAddress node;
@@ -44,48 +47,76 @@ public final class HadronGreeting implements IdleConnections.Greeting {
         this.tls = options.tls() == null ? null : sockets(options.tls());
     }
 
-    static IdleConnections.Script script(String url, AccessOptions access) {
+    public static IdleConnections.Script script(String url, AccessOptions access) {
         InetSocketAddress node = IdleConnections.firstAddress(url);
         return new IdleConnections.Script(
-                node,
-                new HadronGreeting(access.builder(url).options(), node),
-                frame(FrameKind.PING, null));
+                node, new HadronGreeting(access.builder(url).options(), node));
     }
 
     @Override
     public Socket greet(Socket connected) throws IOException {
         Socket socket = tls == null ? connected : secure(tls, connected);
         Supplier<String> source = options.tokenSource();
-        hello(socket, source == null ? Objects.toString(options.token(), "") : source.get());
+        Welcome welcome =
+                hello(
+                        socket,
+                        source == null ? Objects.toString(options.token(), "") : source.get());
+        int beatMs = welcome.getHeartbeatMs();
+        socket.setSoTimeout(Math.max(3 * beatMs, welcome.getRestMs() + beatMs));
         return socket;
     }
 
-    /** Sends HELLO, and waits for WELCOME. Throws if the node refuses the token. */
-    public static void hello(Socket socket, String token) throws IOException {
-        Hello hello =
-                Hello.newBuilder()
-                        .setMinVersion(1)
-                        .setMaxVersion(1)
-                        .setClientName("hadron-bench")
-                        .setToken(ByteString.copyFromUtf8(token))
-                        .build();
-        socket.getOutputStream().write(frame(FrameKind.HELLO, hello).array());
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        int length = in.readInt();
-        if (length < 0 || length > MAX_ANSWER_BYTES) {
-            throw new IOException("the answer to HELLO is not a frame");
-        }
-        ByteBuffer answer = ByteBuffer.allocate(Integer.BYTES + length).putInt(0, length);
-        in.readFully(answer.array(), Integer.BYTES, length);
+    @Override
+    public void attend(Socket greeted) throws IOException {
+        DataInputStream in =
+                new DataInputStream(new BufferedInputStream(greeted.getInputStream(), BEAT_BYTES));
         try {
-            FrameHead head = FrameCodec.read(answer, 0);
-            if (head.kind() != FrameKind.WELCOME) {
-                throw new IOException(
-                        FrameCodec.header(answer, 0, head, Failure.parser()).getMessage());
+            while (true) {
+                if (headOf(read(in)).kind() == FrameKind.PING) {
+                    greeted.getOutputStream().write(frame(FrameKind.PONG, null).array());
+                }
             }
         } catch (FrameException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Sends HELLO, and waits for WELCOME. Throws if the node refuses the token. */
+    public static Welcome hello(Socket socket, String token) throws IOException {
+        Hello hello =
+                Hello.newBuilder()
+                        .setMinVersion(1)
+                        .setMaxVersion(1)
+                        .setKnowsRest(true)
+                        .setClientName("hadron-bench")
+                        .setToken(ByteString.copyFromUtf8(token))
+                        .build();
+        socket.getOutputStream().write(frame(FrameKind.HELLO, hello).array());
+        ByteBuffer answer = read(new DataInputStream(socket.getInputStream()));
+        try {
+            return FrameCodec.header(answer, 0, headOf(answer), Welcome.parser());
+        } catch (FrameException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static ByteBuffer read(DataInputStream in) throws IOException {
+        int length = in.readInt();
+        if (length < 0 || length > MAX_ANSWER_BYTES) {
+            throw new IOException("the node's answer is not a frame");
+        }
+        ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + length).putInt(0, length);
+        in.readFully(frame.array(), Integer.BYTES, length);
+        return frame;
+    }
+
+    /** Throws the message of an ERROR. */
+    private static FrameHead headOf(ByteBuffer frame) throws IOException, FrameException {
+        FrameHead head = FrameCodec.read(frame, 0);
+        if (head.kind() == FrameKind.ERROR) {
+            throw new IOException(FrameCodec.header(frame, 0, head, Failure.parser()).getMessage());
+        }
+        return head;
     }
 
     private static ByteBuffer frame(FrameKind kind, @Nullable MessageLite header) {

@@ -1,17 +1,14 @@
 package io.hadron.bench.load;
 
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,48 +16,38 @@ import org.jspecify.annotations.Nullable;
  * thousands of real clients would take the processors from the broker.
  */
 public final class IdleConnections implements AutoCloseable {
-    /**
-     * The behaviour of a client without work.
-     *
-     * @param heartbeat sent every four seconds; empty if the protocol has none
-     */
-    public record Script(InetSocketAddress broker, Greeting greeting, ByteBuffer heartbeat) {}
-
-    /** The first exchange on a connection. */
-    public interface Greeting {
-        /** Returns the socket for heartbeats: the given one, or TLS on top of it. */
-        Socket greet(Socket connected) throws IOException;
+    /** The behaviour of a client without work. */
+    public record Script(InetSocketAddress broker, Greeting greeting) {
+        public Script(InetSocketAddress broker, Greeting greeting, ByteBuffer unused) {
+            this(broker, greeting);
+        }
     }
 
-    private record Line(SocketChannel socket, OutputStream heartbeats) {}
+    /** The client's side of a connection. */
+    public interface Greeting {
+        /** Makes the first exchange. Returns the given socket, or TLS on top of it. */
+        Socket greet(Socket connected) throws IOException;
+
+        /** Acts as an idle client until the connection ends. By default, it never sends. */
+        default void attend(Socket greeted) throws IOException {
+            greeted.setSoTimeout(0);
+            greeted.getInputStream().skipNBytes(Long.MAX_VALUE);
+        }
+    }
 
     private static final int GREETING_MS = 30_000;
 
-    /** The connections take turns in slices, so that the heartbeats do not come all at once. */
-    private static final int SLICES = 400;
+    private final List<Socket> sockets = new ArrayList<>();
+    private volatile @Nullable IOException failure;
 
-    private static final long SLICE_MS = 10;
-
-    private final Script script;
-    private final List<Line> lines = new ArrayList<>();
-    private final ByteBuffer ignored = ByteBuffer.allocateDirect(16 << 10);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private int slice;
-    private @Nullable IOException failure;
-
-    private IdleConnections(Script script) {
-        this.script = script;
-    }
+    private IdleConnections() {}
 
     /** Opens the connections, and waits for the broker's answer on each. */
     public static IdleConnections open(Script script, int count) {
-        IdleConnections idle = new IdleConnections(script);
-        var _ =
-                idle.timer.scheduleAtFixedRate(
-                        idle::keepAlive, SLICE_MS, SLICE_MS, TimeUnit.MILLISECONDS);
+        IdleConnections idle = new IdleConnections();
         try {
             for (int i = 0; i < count; i++) {
-                idle.connect();
+                idle.connect(script);
             }
         } catch (IOException e) {
             idle.close();
@@ -70,68 +57,38 @@ public final class IdleConnections implements AutoCloseable {
         return idle;
     }
 
-    private void connect() throws IOException {
-        SocketChannel socket = SocketChannel.open(script.broker());
-        Line line;
-        try {
-            socket.socket().setSoTimeout(GREETING_MS);
-            socket.socket().setTcpNoDelay(true);
-            line = new Line(socket, script.greeting().greet(socket.socket()).getOutputStream());
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
-        synchronized (this) {
-            lines.add(line);
-        }
+    private void connect(Script script) throws IOException {
+        Socket socket = new Socket(Proxy.NO_PROXY);
+        sockets.add(socket);
+        socket.connect(script.broker(), GREETING_MS);
+        socket.setSoTimeout(GREETING_MS);
+        socket.setTcpNoDelay(true);
+        Socket greeted = script.greeting().greet(socket);
+        Thread.ofVirtual().name("idle-connection").start(() -> attend(script.greeting(), greeted));
     }
 
-    private synchronized void keepAlive() {
+    private void attend(Greeting client, Socket socket) {
         try {
-            for (int i = slice; i < lines.size(); i += SLICES) {
-                drain(lines.get(i).socket());
-                lines.get(i).heartbeats().write(script.heartbeat().array());
-            }
+            client.attend(socket);
         } catch (IOException e) {
             failure = e;
         }
-        slice = (slice + 1) % SLICES;
     }
 
-    /** Drops the answers without decrypting them. */
-    private void drain(SocketChannel socket) throws IOException {
-        socket.configureBlocking(false);
-        int read;
-        do {
-            read = socket.read(ignored.clear());
-        } while (read > 0);
-        socket.configureBlocking(true);
-        if (read < 0) {
-            throw new IOException("closed by the broker");
-        }
-    }
-
-    /** Throws if the broker has closed a connection, since the measurement is then worthless. */
-    public synchronized void check() {
-        try {
-            for (Line line : lines) {
-                drain(line.socket());
-            }
-        } catch (IOException e) {
-            failure = e;
-        }
-        if (failure != null) {
-            throw new UncheckedIOException(
-                    "an idle connection was lost: " + failure.getMessage(), failure);
+    /** Throws if a connection has ended, since the measurement is then worthless. */
+    public void check() {
+        IOException lost = failure;
+        if (lost != null) {
+            String why = lost instanceof EOFException ? "closed by the broker" : lost.getMessage();
+            throw new UncheckedIOException("an idle connection was lost: " + why, lost);
         }
     }
 
     @Override
     public void close() {
-        timer.close();
-        for (Line line : lines) {
+        for (Socket socket : sockets) {
             try {
-                line.socket().close();
+                socket.close();
             } catch (IOException e) {
                 // The connection is gone either way.
             }

@@ -64,6 +64,7 @@ public final class FakeBroker implements AutoCloseable {
     public volatile Predicate<Method> ignore = m -> false;
 
     public volatile int heartbeatMs = 20_000; // a stalled machine must not end connections
+    public volatile int restMs;
     public volatile boolean silent;
     public volatile @Nullable Failure trouble; // sent with pings
     public volatile Duration retention = Duration.ZERO;
@@ -374,6 +375,7 @@ public final class FakeBroker implements AutoCloseable {
                 .setNodeId(node)
                 .setClusterId(cluster)
                 .setHeartbeatMs(heartbeatMs)
+                .setRestMs(restMs)
                 .setMaxFrameBytes(64 << 20)
                 .setMaxBatchBytes(32 << 20)
                 .build();

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * One accepted socket. Feeds the frame reader, pauses reading while memory is short, and closes the
  * connection so that the client can still read the last error. One event loop.
  */
-final class Connection extends ChannelInboundHandlerAdapter {
+final class Connection extends ChannelInboundHandlerAdapter implements Liveness.Watched {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
     private static final long LINGER_MS = 1000;
     private static final int MOST_LINGERING = 16;
@@ -60,7 +60,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         long id = context.nextSession();
         OpenRequests requests = new OpenRequests();
         OpenRequests channels = new OpenRequests();
-        this.liveness = new Liveness(context.network(), this::tooSlow, this::ping);
+        this.liveness = new Liveness(context.network(), channel.eventLoop(), id, this);
         Settled settled = new Settled(requests, channels, liveness, context.events());
         Outbox outbox = new Outbox(channel, settled);
         this.session =
@@ -85,7 +85,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context.events().connected();
         int tooMany = context.register(this);
         if (tooMany == 0) {
-            liveness.start(channel.eventLoop());
+            liveness.start();
             return;
         }
         context.events().refused();
@@ -262,7 +262,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void handshakeDone() {
         reader.limit(context.limits().frameBytes());
-        liveness.handshakeDone();
+        liveness.handshakeDone(dispatch.clientKnowsRest());
         endHold();
     }
 
@@ -274,11 +274,28 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void ping() {
+    @Override
+    public boolean holdsSomething() {
+        return dispatch.holdsSomething();
+    }
+
+    @Override
+    public void resting(boolean rests) {
+        context.resting(this, rests);
+    }
+
+    @Override
+    public void showLife() {
+        dispatch.showLife();
+    }
+
+    @Override
+    public void ping() {
         dispatch.ping();
     }
 
-    private void tooSlow(String what) {
+    @Override
+    public void tooSlow(String what) {
         refuse(ErrorCode.TIMEOUT, what);
     }
 

@@ -38,6 +38,7 @@ final class FrameDispatch implements FrameSink {
     private final OpenRequests channels;
     private final Handshake handshake;
     private Runnable quotaPaid = () -> {};
+    private boolean toldTrouble;
 
     FrameDispatch(
             NetworkContext context,
@@ -78,7 +79,29 @@ final class FrameDispatch implements FrameSink {
 
     /** Sends a PING, with the reason if this node cannot work now. */
     void ping() {
-        session.send(OutboundFrame.plain(FrameKind.PING, 0, context.handler().trouble()));
+        tell(context.handler().trouble());
+    }
+
+    /** Sends a PONG, unless the client must learn of a trouble or of its end. */
+    void showLife() {
+        Failure trouble = context.recentTrouble();
+        if (trouble != null || toldTrouble) {
+            tell(trouble);
+        } else {
+            session.send(OutboundFrame.plain(FrameKind.PONG, 0, null));
+        }
+    }
+
+    boolean clientKnowsRest() {
+        return handshake.clientKnowsRest();
+    }
+
+    /** Watches of metadata do not count. */
+    boolean holdsSomething() {
+        ConnectionQuota quota = session.quota();
+        return hasOpenRequests()
+                || channels.size() > 0
+                || (quota != null && quota.limitsConnections());
     }
 
     /** Whether the client waits for a response. */
@@ -87,7 +110,8 @@ final class FrameDispatch implements FrameSink {
     }
 
     /** Tells the client why it has to wait. */
-    void tell(Failure trouble) {
+    void tell(@Nullable Failure trouble) {
+        toldTrouble = trouble != null;
         session.send(OutboundFrame.plain(FrameKind.PING, 0, trouble));
     }
 

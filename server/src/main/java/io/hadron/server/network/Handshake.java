@@ -27,6 +27,7 @@ final class Handshake {
     private Runnable decided = () -> {};
     private boolean begun;
     private boolean pending;
+    private boolean clientKnowsRest;
 
     Handshake(NetworkContext context, ClientSession session) {
         this.context = context;
@@ -45,6 +46,10 @@ final class Handshake {
 
     boolean isPending() {
         return pending;
+    }
+
+    boolean clientKnowsRest() {
+        return clientKnowsRest;
     }
 
     void hello(Hello hello) throws FrameException {
@@ -72,6 +77,7 @@ final class Handshake {
         }
 
         session.knowsForbidden(hello.getKnowsForbidden());
+        clientKnowsRest = hello.getKnowsRest();
         begun = true;
         pending = true;
         CompletableFuture<HelloAnswer> answer =
@@ -128,6 +134,7 @@ final class Handshake {
                 .setMaxFrameBytes(context.limits().frameBytes())
                 .setMaxBatchBytes(context.limits().batchBytes())
                 .setHeartbeatMs((int) context.network().heartbeat().toMillis())
+                .setRestMs(clientKnowsRest ? Liveness.restMs(context.network()) : 0)
                 .setServerVersion(greeting.version())
                 .setCaller(caller.caller())
                 .setPublishRate(QuotaPings.start(session, context.handler()))

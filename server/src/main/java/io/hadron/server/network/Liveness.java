@@ -4,40 +4,86 @@ import io.hadron.server.config.NetworkConfig;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the timeouts of a connection: for HELLO, for the rest of a frame, and for silence. One
- * event loop. Checks in coarse ticks, to keep thousands of idle connections cheap.
+ * event loop.
+ *
+ * <p>A connection that holds nothing rests. Its client then sends no heartbeats, and the node sends
+ * just enough to show that it lives.
  */
 final class Liveness {
     private static final int SILENT_HEARTBEATS = 3;
     private static final long FRAME_BYTES_PER_SECOND = 256 << 10;
 
+    /** A resting client must answer after so many heartbeats of silence. */
+    private static final int UNASKED_HEARTBEATS = 12;
+
+    /**
+     * The resting connections of a slot share one wake of the event loop. Odd, as loops alternate.
+     */
+    private static final int SLOTS = 49;
+
+    /** The connection. */
+    interface Watched {
+        /** Returns whether a dead client would keep something from others. */
+        boolean holdsSomething();
+
+        /** Sends a frame that the client answers. */
+        void ping();
+
+        /** Sends a frame that needs no answer. */
+        void showLife();
+
+        void resting(boolean rests);
+
+        void tooSlow(String what);
+    }
+
     private final NetworkConfig config;
-    private final Consumer<String> tooSlow;
-    private final Runnable ping;
+    private final EventLoop loop;
+    private final Watched watched;
+    private final int slot;
     private long startedNanos;
     private long heardNanos;
     private long sentNanos;
+    private long askedNanos;
     private long frameSinceNanos;
     private long frameNumber;
     private long frameBytes;
+    private boolean asked;
     private boolean greeted;
     private boolean paused;
+    private boolean mayRest;
+    private boolean resting;
+    private boolean stopped;
     private @Nullable Future<?> tick;
 
-    Liveness(NetworkConfig config, Consumer<String> tooSlow, Runnable ping) {
+    Liveness(NetworkConfig config, EventLoop loop, long session, Watched watched) {
         this.config = config;
-        this.tooSlow = tooSlow;
-        this.ping = ping;
+        this.loop = loop;
+        this.slot = Math.floorMod(session, SLOTS);
+        this.watched = watched;
     }
 
-    void start(EventLoop loop) {
-        startedNanos = System.nanoTime();
+    /** Returns the time between the frames of a resting connection. */
+    static int restMs(NetworkConfig config) {
+        return (int) (config.heartbeat().toMillis() * 5 / 2);
+    }
+
+    void start() {
+        startedNanos = now();
         heardNanos = startedNanos;
         sentNanos = startedNanos;
+        startChecks();
+    }
+
+    private long now() {
+        return loop.ticker().nanoTime();
+    }
+
+    private void startChecks() {
         long shortest =
                 Math.min(
                         config.heartbeat().toNanos(),
@@ -45,29 +91,47 @@ final class Liveness {
                                 config.handshakeTimeout().toNanos(),
                                 config.frameTimeout().toNanos()));
         long period = Math.max(TimeUnit.MILLISECONDS.toNanos(10), shortest / 2);
-        tick = loop.scheduleAtFixedRate(this::check, period, period, TimeUnit.NANOSECONDS);
+        repeat(this::check, period, period);
+    }
+
+    private void repeat(Runnable action, long firstNanos, long periodNanos) {
+        if (!stopped) {
+            cancelTick();
+            tick = loop.scheduleAtFixedRate(action, firstNanos, periodNanos, TimeUnit.NANOSECONDS);
+            watched.resting(resting);
+        }
     }
 
     void stop() {
+        stopped = true;
+        cancelTick();
+    }
+
+    private void cancelTick() {
         if (tick != null) {
             tick.cancel(false);
         }
     }
 
     void heard() {
-        heardNanos = System.nanoTime();
+        heardNanos = now();
+        asked = false;
     }
 
-    void sent(long nowNanos) {
-        sentNanos = nowNanos;
+    void sent() {
+        sentNanos = now();
     }
 
-    void handshakeDone() {
+    void handshakeDone(boolean clientKnowsRest) {
         greeted = true;
+        mayRest = clientKnowsRest;
+        if (mayRest && !watched.holdsSomething()) {
+            rest();
+        }
     }
 
     /**
-     * Notes the incomplete frame after a chunk of input.
+     * Notes the incomplete frame after a chunk of input, and wakes the connection if needed.
      *
      * @param number of the current or next frame
      * @param bytes length of that frame; 0 = unknown or not begun
@@ -80,11 +144,13 @@ final class Liveness {
             frameSinceNanos = heardNanos;
         }
         frameBytes = bytes;
+        wakeIfBusy();
     }
 
     /** Reading has paused for lack of memory on this node, so the timeouts stop. */
     void pause() {
         paused = true;
+        wakeIfBusy();
     }
 
     void resume() {
@@ -101,20 +167,56 @@ final class Liveness {
     }
 
     private void check() {
-        long now = System.nanoTime();
+        long now = now();
         long heartbeat = config.heartbeat().toNanos();
         if (!greeted) {
             if (!paused && now - startedNanos > config.handshakeTimeout().toNanos()) {
-                tooSlow.accept("no complete HELLO within the handshake timeout");
+                watched.tooSlow("no complete HELLO within the handshake timeout");
             }
             return;
         }
         if (!paused && now - heardNanos > SILENT_HEARTBEATS * heartbeat) {
-            tooSlow.accept("nothing was received for three heartbeats");
+            watched.tooSlow("nothing was received for three heartbeats");
         } else if (!paused && frameIsLate(now)) {
-            tooSlow.accept("a frame was not completed in time");
+            watched.tooSlow("a frame was not completed in time");
+        } else if (mayRest && now - heardNanos >= heartbeat / 2 && !isBusy()) {
+            watched.showLife();
+            rest();
         } else if (now - sentNanos >= heartbeat / 2 || now - heardNanos >= heartbeat) {
-            ping.run();
+            watched.ping();
+        }
+    }
+
+    private boolean isBusy() {
+        return paused || frameNumber != 0 || watched.holdsSomething();
+    }
+
+    private void rest() {
+        resting = true;
+        long period = TimeUnit.MILLISECONDS.toNanos(restMs(config));
+        repeat(this::beatAtRest, Math.floorMod(period / SLOTS * slot - now(), period), period);
+    }
+
+    private void wakeIfBusy() {
+        if (resting && isBusy()) {
+            resting = false;
+            heard(); // the client owed nothing so far
+            startChecks();
+        }
+    }
+
+    private void beatAtRest() {
+        wakeIfBusy(); // a role may have got a quota
+        long now = now();
+        long heartbeat = config.heartbeat().toNanos();
+        if (asked && now - askedNanos > SILENT_HEARTBEATS * heartbeat) {
+            watched.tooSlow("a PING got no answer for three heartbeats");
+        } else if (!asked && now - heardNanos > UNASKED_HEARTBEATS * heartbeat) {
+            asked = true;
+            askedNanos = now;
+            watched.ping();
+        } else {
+            watched.showLife();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.server.network;
 
+import io.hadron.proto.wire.Failure;
 import io.hadron.server.config.NetworkConfig;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.session.RequestHandler;
@@ -8,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The state that all connections of a node share. */
 public final class NetworkContext {
@@ -19,9 +20,11 @@ public final class NetworkContext {
     private final Limits limits;
     private final InboundBudget budget;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final Set<Connection> awake = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong sessions = new AtomicLong();
     private final ConnectionLimit limit;
+    private volatile @Nullable Failure recentTrouble;
 
     public NetworkContext(
             ServerConfig config,
@@ -94,6 +97,7 @@ public final class NetworkContext {
     }
 
     void unregister(Connection connection) {
+        awake.remove(connection);
         if (connections.remove(connection)) {
             leave();
         }
@@ -103,8 +107,24 @@ public final class NetworkContext {
         return List.copyOf(connections);
     }
 
-    void eachConnection(Consumer<Connection> action) {
-        connections.forEach(action);
+    void resting(Connection connection, boolean rests) {
+        if (rests) {
+            awake.remove(connection);
+        } else {
+            awake.add(connection);
+        }
+    }
+
+    /** Tells waiting clients why they wait. */
+    void tellWhy() {
+        Failure trouble = handler.trouble();
+        recentTrouble = trouble;
+        awake.forEach(connection -> connection.tellWhy(trouble));
+    }
+
+    /** Returns the node's trouble at the last {@link #tellWhy}. */
+    @Nullable Failure recentTrouble() {
+        return recentTrouble;
     }
 
     int connectionCount() {

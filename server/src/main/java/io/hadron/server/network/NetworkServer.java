@@ -2,7 +2,6 @@ package io.hadron.server.network;
 
 import io.hadron.control.session.Failures;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.wire.Failure;
 import io.hadron.server.tls.PortTls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -58,7 +57,7 @@ public final class NetworkServer implements AutoCloseable {
         var _ =
                 loops.next()
                         .scheduleWithFixedDelay(
-                                server::tellWhy, TELL_MS, TELL_MS, TimeUnit.MILLISECONDS);
+                                context::tellWhy, TELL_MS, TELL_MS, TimeUnit.MILLISECONDS);
         LOG.info("listening on {} ({})", listening.localAddress(), transport);
         return server;
     }
@@ -74,12 +73,6 @@ public final class NetworkServer implements AutoCloseable {
                                 new Connection(channel, context, tls.refusesPlain()));
             }
         };
-    }
-
-    /** Tells waiting clients why they wait. */
-    private void tellWhy() {
-        Failure trouble = context.handler().trouble();
-        context.eachConnection(connection -> connection.tellWhy(trouble));
     }
 
     /** Opens the port for Kafka's clients on the same event loops. Close it before this server. */

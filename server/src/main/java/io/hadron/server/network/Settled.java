@@ -24,11 +24,10 @@ final class Settled implements Consumer<OutboundFrame> {
 
     @Override
     public void accept(OutboundFrame frame) {
-        long now = System.nanoTime();
-        liveness.sent(now);
+        liveness.sent();
         events.sent(frame.weight());
         if (frame.kind() == FrameKind.RESPONSE) {
-            answered(frame, now);
+            answered(frame);
         } else if (frame.kind() == FrameKind.ERROR) {
             requests.remove(frame.correlation(), 0);
             channels.remove(frame.correlation(), 0);
@@ -36,7 +35,7 @@ final class Settled implements Consumer<OutboundFrame> {
         }
     }
 
-    private void answered(OutboundFrame frame, long now) {
+    private void answered(OutboundFrame frame) {
         Method method = frame.method();
         if (method == Method.CLOSE) {
             channels.remove(frame.correlation(), 0);
@@ -44,7 +43,7 @@ final class Settled implements Consumer<OutboundFrame> {
         }
         long since = requests.remove(frame.correlation(), 0);
         if (method != null && since != 0) {
-            events.answered(method, now - since);
+            events.answered(method, System.nanoTime() - since);
         }
     }
 }

@@ -78,6 +78,11 @@ public final class ConnectionQuota {
                 + " connections to this node";
     }
 
+    public boolean limitsConnections() {
+        Seat now = seat;
+        return now != null && now.quota().connections() > 0;
+    }
+
     public boolean isLimited() {
         return seat != null;
     }

@@ -8,6 +8,7 @@ import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ReadPush;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.session.Request;
@@ -180,6 +181,28 @@ class BackpressureTest {
             Awaitility.await().until(() -> handler.sessions.size() == 1);
             pinging.interrupt();
             pinging.join();
+        }
+    }
+
+    @Test
+    void aConnectionRestsUnlessItHasAChannel() throws Exception {
+        ShortLimit.from(100, this::restOrNot);
+    }
+
+    private void restOrNot(int heartbeatMs) throws Exception {
+        server.close();
+        server = start(Transport.best(), CONFIG + "network: {heartbeat: " + heartbeatMs + "ms}\n");
+        Hello hello =
+                Hello.newBuilder().setMinVersion(1).setMaxVersion(1).setKnowsRest(true).build();
+        try (WireClient idle = new WireClient(server.port());
+                WireClient consumer = new WireClient(server.port())) {
+            idle.send(FrameKind.HELLO, null, 0, hello);
+            consumer.send(FrameKind.HELLO, null, 0, hello);
+            consumer.send(FrameKind.REQUEST, Method.SUBSCRIBE, 1, null);
+            assertThat(idle.welcome().getRestMs()).isEqualTo(heartbeatMs * 5 / 2);
+            assertThat(idle.read().kind()).isEqualTo(FrameKind.PONG);
+            assertThat(consumer.readToEnd()).contains("nothing was received");
+            assertThat(idle.readToEnd()).contains("a PING got no answer");
         }
     }
 

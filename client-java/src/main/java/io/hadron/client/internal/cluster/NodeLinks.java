@@ -39,6 +39,8 @@ final class NodeLinks {
     /** {@link #prepare} skips a node for this long after a failed connection. */
     private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long LATELY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** In larger clusters, connecting to every node in advance costs more than it saves. */
     private static final int MOST_PREPARED = 16;
 
@@ -58,6 +60,7 @@ final class NodeLinks {
     private final Map<NodeAddress, CompletableFuture<Connection>> opening = new HashMap<>();
     private final Map<NodeAddress, Failed> failed = new HashMap<>();
     private int nextSeed;
+    private long restedNanos = System.nanoTime() - LATELY_NANOS;
     private @Nullable HadronException closedWith;
 
     NodeLinks(EventLoop loop, Connector connector, List<NodeAddress> seeds) {
@@ -142,6 +145,30 @@ final class NodeLinks {
             }
         }
         return null;
+    }
+
+    boolean allRest() {
+        return open.values().stream().allMatch(Connection::isResting);
+    }
+
+    /** The first spare watch ends the rest, but those of the other streams must open too. */
+    boolean restedLately() {
+        long now = System.nanoTime();
+        if (allRest()) {
+            restedNanos = now;
+        }
+        return now - restedNanos < LATELY_NANOS;
+    }
+
+    boolean knowsSeveralNodes() {
+        return addresses.size() > 1;
+    }
+
+    /** Returns the open connections to other nodes that report no trouble. */
+    List<Connection> besides(Connection connection) {
+        return open.values().stream()
+                .filter(other -> other != connection && other.trouble() == null)
+                .toList();
     }
 
     /** Avoids a node for a moment, after it could not serve a call. */

@@ -11,6 +11,7 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.WatchRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ final class StreamWatch {
     private long doubtedNanos;
     private boolean doubted;
     private boolean looking;
+    private @Nullable SpareWatch spare;
+    private int spareAttempts;
+    private long restedNanos = System.nanoTime();
 
     StreamWatch(Lane lane, StreamName stream, Consumer<MetadataResponse> told, Runnable hidden) {
         this.lane = lane;
@@ -79,14 +83,47 @@ final class StreamWatch {
         lane.links().prepare();
         Connection there = connection;
         if (live && there != null && there.isOpen()) {
-            if (there.quietNanos() > SILENT_NANOS) {
+            long now = System.nanoTime();
+            long quietNanos = Math.min(there.quietNanos(), now - restedNanos);
+            if (mayRest(there)) {
+                restedNanos = now;
+            } else if (quietNanos > SILENT_NANOS) {
                 lane.links().shun(there);
                 leaveFor();
-            } else if (there.quietNanos() > QUIET_NANOS) {
+            } else if (quietNanos > QUIET_NANOS) {
                 there.ping();
             }
         }
         lane.later(LOOK_MS, this::look);
+    }
+
+    /** Returns whether the client is idle, and would learn of new leaders without this node. */
+    private boolean mayRest(Connection there) {
+        NodeLinks links = lane.links();
+        if (!there.isResting()) {
+            return false;
+        }
+        if (!links.knowsSeveralNodes() || (spare != null && !spare.isOver())) {
+            return links.allRest();
+        }
+        List<Connection> others = links.besides(there);
+        if (!others.isEmpty() && links.restedLately()) {
+            Connection other = others.get(Math.floorMod(spareAttempts++, others.size()));
+            spare = SpareWatch.open(other, request(), told);
+        }
+        return false;
+    }
+
+    private WatchRequest request() {
+        return WatchRequest.newBuilder().setStream(stream.toString()).build();
+    }
+
+    private void endLife() {
+        live = false;
+        if (spare != null) {
+            spare.close();
+            spare = null;
+        }
     }
 
     private void leaveFor() {
@@ -105,7 +142,7 @@ final class StreamWatch {
 
     private void leave() {
         life++;
-        live = false;
+        endLife();
         Connection there = connection;
         connection = null;
         if (there != null && there.isOpen()) {
@@ -151,13 +188,7 @@ final class StreamWatch {
     private void open(Connection on, int mine) {
         connection = on;
         Life handler = new Life(mine);
-        channel =
-                on.open(
-                        Method.WATCH_METADATA,
-                        WatchRequest.newBuilder().setStream(stream.toString()).build(),
-                        TIMEOUT,
-                        handler,
-                        handler);
+        channel = on.open(Method.WATCH_METADATA, request(), TIMEOUT, handler, handler);
     }
 
     /** Stops after a refusal. The users of the stream get it for their own requests. */
@@ -177,7 +208,7 @@ final class StreamWatch {
 
     private void later() {
         int mine = ++life;
-        live = false;
+        endLife();
         connection = null;
         lane.later(
                 backoff.nextMs(Duration.ZERO),
@@ -194,6 +225,11 @@ final class StreamWatch {
 
         private Life(int mine) {
             this.mine = mine;
+        }
+
+        @Override
+        public boolean allowsRest() {
+            return true;
         }
 
         @Override
@@ -245,7 +281,7 @@ final class StreamWatch {
                 // the same node: it may be isolated.
                 Connection there = connection;
                 connection = null;
-                live = false;
+                endLife();
                 open(there == null ? "" : there.welcome().getNodeId());
             }
         }

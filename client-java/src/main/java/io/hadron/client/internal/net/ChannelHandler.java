@@ -19,6 +19,11 @@ public interface ChannelHandler {
         return true;
     }
 
+    /** Returns true if the channel holds nothing on the node, and so needs no heartbeats. */
+    default boolean allowsRest() {
+        return false;
+    }
+
     /** Called with each PUSH frame. */
     void pushed(Frame frame) throws FrameException;
 

@@ -38,6 +38,7 @@ public final class Connection {
     private final Welcome welcome;
     private final String peer;
     private final QuotaPace pace;
+    private final Heartbeat heartbeat;
     private final LongObjectHashMap<Pending> pending = new LongObjectHashMap<>();
     private final LongObjectHashMap<ChannelHandler> channels = new LongObjectHashMap<>();
 
@@ -48,8 +49,7 @@ public final class Connection {
 
     private long lastCorrelation;
     private boolean outlivesToken;
-    private long lastReadNanos = System.nanoTime();
-    private long lastPingNanos = lastReadNanos;
+    private long lastPingNanos = System.nanoTime();
     private @Nullable HadronException trouble;
     private @Nullable HadronException closedWith;
 
@@ -59,7 +59,9 @@ public final class Connection {
         this.welcome = welcome;
         this.peer = peer;
         this.pace = new QuotaPace(this, welcome.getPublishRate(), slowdowns);
+        this.heartbeat = new Heartbeat(this, out);
         closeActions.add(pace::send);
+        heartbeat.start();
     }
 
     public QuotaPace pace() {
@@ -125,6 +127,7 @@ public final class Connection {
      */
     public void send(
             long correlation, Method method, ByteBuf frame, Duration timeout, ReplyHandler reply) {
+        heartbeat.used();
         if (pace.appliesTo(method)) {
             pace.add(correlation, method, frame, timeout, reply);
         } else {
@@ -194,6 +197,7 @@ public final class Connection {
                         done.run();
                     }
                 };
+        heartbeat.used();
         pending.put(
                 channelId, new Pending(reply, Method.CLOSE, System.nanoTime() + timeout.toNanos()));
         out.write(FrameKind.CLOSE, channelId, null);
@@ -205,6 +209,7 @@ public final class Connection {
             return;
         }
         closedWith = why;
+        heartbeat.stop();
         channel.close();
         HadronException lost =
                 HadronException.of(
@@ -296,23 +301,15 @@ public final class Connection {
         }
     }
 
-    /**
-     * Sends a heartbeat if needed, and closes the connection if the node has been silent for three
-     * intervals. Called at least once per interval.
-     */
-    void beat(long nowNanos, long intervalNanos) {
-        if (nowNanos - lastReadNanos > 3 * intervalNanos) {
-            close(
-                    Failures.of(
-                            ErrorCode.CONNECTION_LOST,
-                            "heard nothing from "
-                                    + peer
-                                    + " for "
-                                    + Duration.ofNanos(nowNanos - lastReadNanos).toMillis()
-                                    + " ms"));
-            return;
-        }
-        out.beat();
+    boolean holdsSomething() {
+        return !pending.isEmpty()
+                || pace.hasWaiting()
+                || !channels.values().stream().allMatch(ChannelHandler::allowsRest);
+    }
+
+    /** Returns whether the connection holds nothing, and has had no request for a while. */
+    public boolean isResting() {
+        return heartbeat.isResting();
     }
 
     /** Returns the problem that the node reported in its last heartbeat; null = none. */
@@ -322,7 +319,7 @@ public final class Connection {
 
     /** Returns the time since the last received bytes. */
     public long quietNanos() {
-        return System.nanoTime() - lastReadNanos;
+        return heartbeat.quietNanos();
     }
 
     /** Sends a PING, unless one was sent just before. */
@@ -373,6 +370,6 @@ public final class Connection {
     }
 
     void heard() {
-        lastReadNanos = System.nanoTime();
+        heartbeat.heard();
     }
 }

@@ -12,8 +12,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FrameHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(FrameHandler.class);
-    private static final int MIN_HEARTBEAT_MS = 20;
-    private static final int DEFAULT_HEARTBEAT_MS = 1_000;
-    private static final long EXPIRY_MS = 100;
 
     private final String peer;
     private final Hello hello;
@@ -38,7 +33,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     private final FrameReader reader;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Connection connection;
-    private final List<Future<?>> timers = new ArrayList<>();
+    private @Nullable Future<?> handshakeTimer;
 
     /** The parts that all connections of a client share. */
     record Client(
@@ -62,12 +57,12 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
         int size = FrameCodec.headBytes(hello);
-        ByteBuf frame = ctx.alloc().directBuffer(size, size);
+        ByteBuf frame = ctx.alloc().directBuffer(size);
         FrameCodec.write(frame.nioBuffer(0, size), FrameKind.HELLO, null, 0, hello, 0);
         ctx.writeAndFlush(frame.writerIndex(size), ctx.voidPromise());
-        timers.add(
+        handshakeTimer =
                 ctx.executor()
-                        .schedule(() -> handshakeOver(ctx), handshakeMs, TimeUnit.MILLISECONDS));
+                        .schedule(() -> handshakeOver(ctx), handshakeMs, TimeUnit.MILLISECONDS);
     }
 
     private void handshakeOver(ChannelHandlerContext ctx) {
@@ -128,12 +123,6 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         } else {
             reader.screenPushes(open::admitsLarge);
         }
-        int heartbeatMs =
-                welcome.getHeartbeatMs() == 0
-                        ? DEFAULT_HEARTBEAT_MS
-                        : Math.max(MIN_HEARTBEAT_MS, welcome.getHeartbeatMs());
-        every(ctx, heartbeatMs / 2, () -> beat(open, heartbeatMs));
-        every(ctx, EXPIRY_MS, () -> open.expire(System.nanoTime()));
         result.complete(open);
     }
 
@@ -145,22 +134,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
                         .withAdvice("Read it with the command line or the Java client."));
     }
 
-    private void every(ChannelHandlerContext ctx, long periodMs, Runnable action) {
-        timers.add(
-                ctx.executor()
-                        .scheduleAtFixedRate(action, periodMs, periodMs, TimeUnit.MILLISECONDS));
-    }
-
-    private static void beat(Connection open, int heartbeatMs) {
-        if (open.isOpen()) {
-            open.beat(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(heartbeatMs));
-        }
-    }
-
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        timers.forEach(timer -> timer.cancel(false));
-        timers.clear();
+        if (handshakeTimer != null) {
+            handshakeTimer.cancel(false);
+        }
         fail(
                 ctx,
                 Failures.of(

@@ -24,6 +24,7 @@ final class Handshake {
                 .setClientVersion(version)
                 .setToken(token)
                 .setKnowsForbidden(true)
+                .setKnowsRest(true)
                 .build();
     }
 

@@ -51,6 +51,10 @@ public final class QuotaPace {
                 && System.nanoTime() - newsNanos < STALE_NANOS;
     }
 
+    boolean hasWaiting() {
+        return !lines.isEmpty();
+    }
+
     boolean appliesTo(Method method) {
         return (news.getPublishRate() > 0 || !lines.isEmpty()) && method.waitsForQuota();
     }
