@@ -13,7 +13,8 @@ public record NetworkConfig(
                         doc =
                                 "Each side sends at least this often; a connection that is silent for"
                                         + " three times as long is closed and its messages are"
-                                        + " redelivered.")
+                                        + " redelivered. A connection that holds nothing carries a frame every"
+                                        + " 2.5 heartbeats.")
                 Duration heartbeat,
         @Setting(value = "5s", doc = "Time limit for the first message of a new connection.")
                 Duration handshakeTimeout,
