@@ -2,6 +2,8 @@ package io.hadron.bench.compare;
 
 import io.hadron.bench.load.Payload;
 import io.hadron.bench.load.PayloadKind;
+import io.hadron.bench.restart.KilledNode;
+import io.hadron.bench.restart.ManyStreams;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -11,24 +13,20 @@ import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 
 /** Measures three nodes with as many partitions as a cluster may have, each with three replicas. */
-final class ManyPartitions {
-    private static final int STREAMS = 100;
-    private static final int PARTITIONS = 1_000;
-    private static final int FEW_PARTITIONS = 6;
+public final class ManyPartitions {
+    private static final ManyStreams MANY = new ManyStreams(100_000);
+    private static final ManyStreams.Stream FEW = new ManyStreams.Stream("few", 6, 3);
     private static final int RECORD_BYTES = 1 << 10;
     private static final int RECORDS_OF_A_BATCH = 4;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final long POLL_MS = 3_000;
+
     private static final int BUSY_PERCENT = 50;
 
     private final HadronLauncher launcher;
@@ -43,20 +41,16 @@ final class ManyPartitions {
     List<Row> run() {
         Path dir = Directories.fresh(work, "partitions");
         try (Broker broker = launcher.start(dir, true);
-                HadronClient client =
-                        HadronClient.builder(broker.url()).requestTimeout(PATIENCE).connect()) {
+                HadronClient client = ManyStreams.connect(broker.url())) {
             double few = rateOfFew(client);
             add(
                     "create",
                     "until all have a leader",
                     "s",
                     new Bar.None(),
-                    seconds(() -> {
-                        client.admin().apply(ChangeSet.of("many.yaml", streams()));
-                        await(() -> client.admin().status().ready());
-                    }));
+                    seconds(() -> MANY.create(client)));
             // Moving leaders keep the processor time high and level, which would pass for rest.
-            await(() -> IdleCluster.sample(broker) < BUSY_PERCENT);
+            ManyStreams.await("rest", () -> IdleCluster.sample(broker) < BUSY_PERCENT);
             IdleCluster.settle(() -> IdleCluster.sample(broker));
             rows.add(
                     new Row(
@@ -77,24 +71,76 @@ final class ManyPartitions {
                             "partitions-rate",
                             "100,000 partitions: one batch of 4 KiB to each, against six partitions",
                             "records/s",
-                            new Samples(List.of(rate(client, "many-", STREAMS, PARTITIONS))),
+                            new Samples(List.of(rate(client, MANY.replicated()))),
                             new Samples(List.of(few)),
                             new Bar.RatioAtLeast(0.8),
                             Side.HADRON));
-            broker.nodes().getLast().kill();
-            long killed = System.nanoTime();
-            try (Child _ = launcher.restart(dir, broker.nodes().size())) {
-                add(
-                        "restart",
-                        "start of a node after kill -9",
-                        "s",
-                        new Bar.ValueAtMost(20),
-                        (System.nanoTime() - killed) / 1e9);
-            }
+            add(killLast(client, MANY, broker, node -> launcher.restart(dir, node)));
             return rows;
         } finally {
             Directories.delete(dir);
         }
+    }
+
+    /** Measures only the kill, on a new cluster whose idle partitions hold no records. */
+    public static KilledNode.Times afterKill(Path script, Path dir, int partitions) {
+        ManyStreams streams = new ManyStreams(partitions);
+        HadronLauncher launcher = new HadronLauncher(script, "", 3);
+        try (Broker broker = launcher.start(dir, true);
+                HadronClient client = ManyStreams.connect(broker.url())) {
+            streams.create(client);
+            return killLast(client, streams, broker, node -> launcher.restart(dir, node));
+        }
+    }
+
+    private static KilledNode.Times killLast(
+            HadronClient client, ManyStreams streams, Broker broker, IntFunction<Child> restart) {
+        CompletableFuture<Child> started = new CompletableFuture<>();
+        try {
+            return KilledNode.measure(
+                    client,
+                    streams,
+                    broker.nodes().getLast()::kill,
+                    () -> started.complete(restart.apply(broker.nodes().size())));
+        } finally {
+            // Clean stops would hand over all partitions.
+            var _ = started.thenAccept(Child::kill);
+            broker.nodes().forEach(Child::kill);
+        }
+    }
+
+    private void add(KilledNode.Times times) {
+        Bar inUse = new Bar.ValueAtMost(5);
+        add(
+                "fail-over",
+                "after kill -9, until other nodes serve those in use",
+                "s",
+                inUse,
+                times.failOver());
+        add(
+                "longest-write",
+                "longest write while the rest follows",
+                "s",
+                new Bar.None(),
+                times.longestWrite());
+        add(
+                "in-use",
+                "after kill -9, until the killed node serves those in use",
+                "s",
+                inUse,
+                times.restarted());
+        add(
+                "restart",
+                "start of a node after kill -9",
+                "s",
+                new Bar.ValueAtMost(20),
+                times.ready());
+        add(
+                "all",
+                "after kill -9, until all are open and have a leader",
+                "s",
+                new Bar.None(),
+                times.all());
     }
 
     private void add(String id, String title, String unit, Bar bar, double figure) {
@@ -111,10 +157,10 @@ final class ManyPartitions {
 
     /** The stream is deleted afterwards, since its partitions would exceed the cluster's limit. */
     private static double rateOfFew(HadronClient client) {
-        client.admin().apply(ChangeSet.of("few.yaml", stream("few-0", FEW_PARTITIONS)));
-        double _ = rate(client, "few-", 1, FEW_PARTITIONS);
-        double rate = rate(client, "few-", 1, FEW_PARTITIONS);
-        client.admin().delete(List.of(new ObjectRef("Stream", "default", "few-0")), true);
+        client.admin().apply(ChangeSet.of("few.yaml", FEW.document()));
+        double _ = rate(client, List.of(FEW));
+        double rate = rate(client, List.of(FEW));
+        client.admin().delete(List.of(new ObjectRef("Stream", "default", FEW.name())), true);
         return rate;
     }
 
@@ -122,8 +168,8 @@ final class ManyPartitions {
      * Publishes to the partitions in turns, one stream after the other. Returns the records a
      * second.
      */
-    private static double rate(HadronClient client, String prefix, int streams, int partitions) {
-        int records = STREAMS * PARTITIONS * RECORDS_OF_A_BATCH;
+    private static double rate(HadronClient client, List<ManyStreams.Stream> streams) {
+        int records = MANY.partitions() * RECORDS_OF_A_BATCH;
         byte[] value = new Payload(PayloadKind.RANDOM, RECORD_BYTES, 1).value(0, 0);
         PublisherOptions options =
                 PublisherOptions.defaults()
@@ -132,12 +178,15 @@ final class ManyPartitions {
         ReceiptCallback callback = ReceiptCallback.of("", _ -> {}, failure::set);
         double seconds =
                 seconds(() -> {
-                    for (int stream = 0; stream < streams; stream++) {
-                        try (Publisher publisher = client.publisher(prefix + stream, options)) {
-                            for (int i = 0; i < records / streams; i++) {
+                    for (ManyStreams.Stream stream : streams) {
+                        try (Publisher publisher = client.publisher(stream.name(), options)) {
+                            for (int i = 0; i < records / streams.size(); i++) {
                                 publisher.publish(
                                         Event.record(null, value)
-                                                .partition(i / RECORDS_OF_A_BATCH % partitions),
+                                                .partition(
+                                                        i
+                                                                / RECORDS_OF_A_BATCH
+                                                                % stream.partitions()),
                                         callback);
                             }
                             publisher.flush();
@@ -151,33 +200,9 @@ final class ManyPartitions {
         return records / seconds;
     }
 
-    private static String streams() {
-        return IntStream.range(0, STREAMS)
-                .mapToObj(i -> stream("many-" + i, PARTITIONS))
-                .collect(Collectors.joining("---\n"));
-    }
-
-    private static String stream(String name, int partitions) {
-        return "{kind: Stream, metadata: {namespace: default, name: %s}, spec: {partitions: %d, replicas: 3}}\n"
-                .formatted(name, partitions);
-    }
-
     private static double seconds(Runnable action) {
         long start = System.nanoTime();
         action.run();
         return (System.nanoTime() - start) / 1e9;
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException(
-                        "the partitions have not come to rest after "
-                                + PATIENCE.toMinutes()
-                                + " minutes");
-            }
-            Pause.ms(POLL_MS);
-        }
     }
 }
