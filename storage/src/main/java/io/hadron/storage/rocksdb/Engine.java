@@ -152,13 +152,14 @@ final class Engine implements AutoCloseable {
                 (db, families) -> db.getLongProperty("rocksdb.min-log-number-to-keep"));
     }
 
+    /** The last change and the logs that {@link #open} will find. */
+    record Rehearsed(long lastChange, LogTable logs) {}
+
     /**
      * Recovers the database in memory, and checks its payload files and the bounds of its logs.
      * Changes nothing.
-     *
-     * @return the last change that {@link #open} will find
      */
-    static long rehearse(StoreFiles files, PayloadPolicy policy, Past past)
+    static Rehearsed rehearse(StoreFiles files, PayloadPolicy policy, Past past)
             throws RocksDBException, IOException {
         return readOnly(
                 files,
@@ -169,9 +170,10 @@ final class Engine implements AutoCloseable {
                             PayloadFiles payloads =
                                     PayloadFiles.recover(files.payloads(), table, policy, false)) {
                         Cache unused = scope.own(new LRUCache(0));
-                        LogTable.recover(new Engine(scope, families, db, unused, payloads, null));
+                        Engine engine = new Engine(scope, families, db, unused, payloads, null);
+                        return new Rehearsed(
+                                db.getLatestSequenceNumber(), LogTable.recover(engine));
                     }
-                    return db.getLatestSequenceNumber();
                 });
     }
 
@@ -181,12 +183,11 @@ final class Engine implements AutoCloseable {
                 : WALRecoveryMode.TolerateCorruptedTailRecords;
     }
 
-    private interface Question {
-        long ask(RocksDB db, List<ColumnFamilyHandle> families)
-                throws RocksDBException, IOException;
+    private interface Question<T> {
+        T ask(RocksDB db, List<ColumnFamilyHandle> families) throws RocksDBException, IOException;
     }
 
-    private static long readOnly(StoreFiles files, Past past, Question question)
+    private static <T> T readOnly(StoreFiles files, Past past, Question<T> question)
             throws RocksDBException, IOException {
         NativeLibrary.load();
         try (NativeScope scope = new NativeScope()) {

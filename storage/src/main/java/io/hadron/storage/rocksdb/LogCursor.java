@@ -21,7 +21,7 @@ final class LogCursor implements AutoCloseable {
         void go(RocksIterator it);
     }
 
-    private enum Reads {
+    enum Reads {
         BATCHES,
         POSITIONS,
         KEYS
@@ -29,7 +29,7 @@ final class LogCursor implements AutoCloseable {
 
     private final NativeScope scope = new NativeScope();
     private final Engine engine;
-    private final long group;
+
     private final byte[] key = new byte[Keys.LOG_KEY_BYTES];
     private final ByteBuffer keyView = ByteBuffer.wrap(key);
 
@@ -47,6 +47,7 @@ final class LogCursor implements AutoCloseable {
     /** An iterator without checksum tests, which can stand at a damaged batch. */
     private @Nullable RocksIterator unchecked;
 
+    private long group;
     private RocksIterator it;
     private boolean damaged;
     private boolean pointed;
@@ -70,14 +71,33 @@ final class LogCursor implements AutoCloseable {
         return new LogCursor(engine, group, from, before, Reads.KEYS);
     }
 
+    /**
+     * A cursor for a range of logs, which {@link #in} selects one by one. A new iterator costs more
+     * than a seek.
+     */
+    static LogCursor ofLogs(Engine engine, long first, long last, Reads reads) {
+        return new LogCursor(
+                engine, first, Keys.logSeek(first, 0), Keys.logSeek(last, Long.MAX_VALUE), reads);
+    }
+
     private LogCursor(Engine engine, long group, long from, long before, Reads reads) {
+        this(engine, group, Keys.logSeek(group, from), Keys.logSeek(group, before), reads);
+    }
+
+    private LogCursor(Engine engine, long group, byte[] from, byte[] before, Reads reads) {
         this.engine = engine;
         this.group = group;
         this.reads = reads;
-        lowerBound = scope.own(new Slice(Keys.logSeek(group, from)));
-        upperBound = scope.own(new Slice(Keys.logSeek(group, before)));
+        lowerBound = scope.own(new Slice(from));
+        upperBound = scope.own(new Slice(before));
         checked = iterator(true);
         it = checked;
+    }
+
+    /** Selects the log for the next {@link #seek} or {@link #seekBefore}. */
+    LogCursor in(long log) {
+        group = log;
+        return this;
     }
 
     private RocksIterator iterator(boolean checks) {
@@ -152,7 +172,7 @@ final class LogCursor implements AutoCloseable {
             throw new RocksDBException(
                     "a key of " + bytes + " bytes in the log of control group " + group);
         }
-        return true;
+        return keyView.getLong(0) == group;
     }
 
     /**

@@ -55,9 +55,7 @@ final class LogTable {
                         logs.subList(from, Math.min(logs.size(), from + LOGS_PER_TASK));
                 parts.add(
                         threads.submit(() -> {
-                            for (StoredLog log : part) {
-                                findBounds(engine, log);
-                            }
+                            findBoundsOfNeighbours(engine, part);
                             return part;
                         }));
             }
@@ -79,19 +77,25 @@ final class LogTable {
         }
     }
 
-    private static void findBounds(Engine engine, StoredLog log) throws RocksDBException {
-        long group = log.group;
-        long lowMark = log.lowMark;
-        try (LogCursor cursor = LogCursor.ofKeys(engine, group, lowMark, Long.MAX_VALUE)) {
-            if (cursor.seekToLast()) {
-                log.end = cursor.lastOffset() + 1;
-                log.endPosition = cursor.position();
-                log.maxTimestampMs = cursor.maxTimestampSoFarMs();
+    private static void findBoundsOfNeighbours(Engine engine, List<StoredLog> logs)
+            throws RocksDBException {
+        long first = logs.getFirst().group;
+        long last = logs.getLast().group;
+        try (LogCursor keys = LogCursor.ofLogs(engine, first, last, LogCursor.Reads.KEYS);
+                LogCursor positions =
+                        LogCursor.ofLogs(engine, first, last, LogCursor.Reads.POSITIONS)) {
+            for (StoredLog log : logs) {
+                if (keys.in(log.group).seekBefore(Long.MAX_VALUE)
+                        && keys.lastOffset() >= log.lowMark) {
+                    log.end = keys.lastOffset() + 1;
+                    log.endPosition = keys.position();
+                    log.maxTimestampMs = keys.maxTimestampSoFarMs();
+                    log.findLowPosition(positions.in(log.group));
+                }
+                log.deletedPosition = log.lowPosition - undeleted(engine, log.group, log.lowMark);
+                log.publish();
             }
         }
-        log.findLowPosition(engine);
-        log.deletedPosition = log.lowPosition - undeleted(engine, group, lowMark);
-        log.publish();
     }
 
     /** The size of the batches below the low mark that an earlier process did not delete. */

@@ -117,7 +117,11 @@ final class StoreOpener {
             DurableFile.syncFolder(files.witness());
             new IdentityFile(IdentityFile.FORMAT, identity, bootId, config.sync())
                     .write(files.identity());
-            store = start(new Parts(identity, lock, witness, engine), fatal, observer);
+            store =
+                    start(
+                            new Parts(identity, lock, witness, engine, new LogTable()),
+                            fatal,
+                            observer);
             return new StoreOpening.Fresh(store);
         } finally {
             if (store == null) {
@@ -126,7 +130,12 @@ final class StoreOpener {
         }
     }
 
-    private record Parts(StoreIdentity identity, StoreLock lock, Witness witness, Engine engine) {}
+    private record Parts(
+            StoreIdentity identity,
+            StoreLock lock,
+            Witness witness,
+            Engine engine,
+            LogTable logs) {}
 
     private RocksStore start(Parts parts, FatalStorageHandler fatal, StoreObserver observer)
             throws IOException, RocksDBException {
@@ -140,7 +149,7 @@ final class StoreOpener {
                                 parts.lock(),
                                 parts.witness(),
                                 parts.engine(),
-                                LogTable.recover(parts.engine())),
+                                parts.logs()),
                         fatal,
                         observer);
         store.start();
@@ -170,9 +179,10 @@ final class StoreOpener {
                     "the database does not open: changes are missing or damaged in the middle of its write-ahead log");
         }
         // A real opening deletes the write-ahead log, so the decision must come before it.
-        long found =
+        Engine.Rehearsed rehearsed =
                 Engine.rehearse(
                         files, payloads, check.afterGap() ? Engine.Past.TORN : check.past());
+        long found = rehearsed.lastChange();
         refused = stop.seenFrom(found, check.machineDied()).missing(found);
         if (refused != null) {
             return refused;
@@ -207,7 +217,12 @@ final class StoreOpener {
             }
             StoreIdentity identity = amnesia ? nextIncarnation(known.identity()) : known.identity();
             Witness witness = takeOver(identity, testimony.turn(), recovered);
-            store = start(new Parts(identity, lock, witness, engine), fatal, observer);
+            // The rehearsal has seen the same changes, unless the write-ahead log was cut since.
+            LogTable logs =
+                    recovered == found && !check.afterGap()
+                            ? rehearsed.logs()
+                            : LogTable.recover(engine);
+            store = start(new Parts(identity, lock, witness, engine, logs), fatal, observer);
             return opened(stop.how(), store);
         } finally {
             if (store == null) {

@@ -119,12 +119,17 @@ final class StoredLog {
             return;
         }
         try (LogCursor cursor = LogCursor.ofPositions(engine, group, lowMark, end)) {
-            if (!cursor.seek(lowMark)) {
-                throw new RocksDBException(
-                        "the batch at the low mark of control group " + group + " is missing");
-            }
-            lowPosition = cursor.position() - cursor.readHead();
+            findLowPosition(cursor);
         }
+    }
+
+    /** As above, for a log that is not empty, with a cursor for its positions. */
+    void findLowPosition(LogCursor cursor) throws RocksDBException {
+        if (!cursor.seek(lowMark)) {
+            throw new RocksDBException(
+                    "the batch at the low mark of control group " + group + " is missing");
+        }
+        lowPosition = cursor.position() - cursor.readHead();
     }
 
     /** Saves the fields for {@link #restore}. Returns true for the first call in a write. */
