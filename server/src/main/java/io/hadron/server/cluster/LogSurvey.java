@@ -31,6 +31,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class LogSurvey {
     private static final int LOGS_PER_MESSAGE = 20_000;
 
+    /** The time limit grows by a millisecond for this many logs of one node. */
+    private static final int LOGS_PER_MS = 16;
+
     /**
      * The answers.
      *
@@ -74,6 +77,7 @@ final class LogSurvey {
      * Asks for the ends of logs, and waits for the answers within a time limit.
      *
      * @param wanted the groups to ask for, by node: this node or connected ones
+     * @param patienceMs the limit for few logs
      */
     Findings ask(Map<NodeId, ? extends Collection<ControlGroupId>> wanted, long patienceMs) {
         Map<NodeId, Map<ControlGroupId, LogEnd>> answers = new TreeMap<>();
@@ -83,26 +87,38 @@ final class LogSurvey {
         wanted.forEach((node, ids) -> {
             Map<ControlGroupId, LogEnd> logs = new ConcurrentHashMap<>();
             answers.put(node, logs);
-            long number = numbers.incrementAndGet();
-            Question question = new Question(node, logs, inUse, leavers, new CompletableFuture<>());
-            waiting.put(number, question.complete());
-            if (node.equals(self)) {
-                var _ =
-                        groups.survey(ids)
-                                .thenAccept(found -> {
-                                    found.forEach(question::take);
-                                    question.complete().complete(null);
-                                });
-            } else {
-                open.put(number, question);
-                network.send(node, request(number, ids));
+            List<ControlGroupId> all = List.copyOf(ids);
+            for (int from = 0; from == 0 || from < all.size(); from += LOGS_PER_MESSAGE) {
+                long number = numbers.incrementAndGet();
+                Question question =
+                        new Question(node, logs, inUse, leavers, new CompletableFuture<>());
+                waiting.put(number, question.complete());
+                send(
+                        number,
+                        question,
+                        all.subList(from, Math.min(all.size(), from + LOGS_PER_MESSAGE)));
             }
         });
+        int most = wanted.values().stream().mapToInt(Collection::size).max().orElse(0);
         CompletableFuture.allOf(waiting.values().toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, patienceMs, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, patienceMs + most / LOGS_PER_MS, TimeUnit.MILLISECONDS)
                 .join();
         waiting.keySet().forEach(open::remove);
         return new Findings(answers, inUse, leavers);
+    }
+
+    private void send(long number, Question question, List<ControlGroupId> ids) {
+        if (question.node().equals(self)) {
+            var _ =
+                    groups.survey(ids)
+                            .thenAccept(found -> {
+                                found.forEach(question::take);
+                                question.complete().complete(null);
+                            });
+        } else {
+            open.put(number, question);
+            network.send(question.node(), request(number, ids));
+        }
     }
 
     /** This node stops: from now on it does not report its logs. */
@@ -112,7 +128,7 @@ final class LogSurvey {
 
     private static NodeMessage request(long number, Collection<ControlGroupId> ids) {
         LogSurveyRequest.Builder request = LogSurveyRequest.newBuilder().setNumber(number);
-        ids.stream().limit(LOGS_PER_MESSAGE).forEach(id -> request.addGroups(id.value()));
+        ids.forEach(id -> request.addGroups(id.value()));
         return NodeMessage.newBuilder().setLogSurveyRequest(request).build();
     }
 
