@@ -152,7 +152,7 @@ public final class GroupDefinitions implements GroupDirectory {
     @Override
     public void publish(TargetPartition target, ProduceCall call) {
         ControlGroup place = placeOf(target);
-        StreamController local = partitions.partition(target.stream(), target.partition());
+        StreamController local = place == null ? null : partitions.partition(place.id().value());
         if (place != null && !place.leader().equals(self)) {
             courier.send(place.leader(), place.id().value(), call);
         } else if (local != null) {
@@ -170,10 +170,8 @@ public final class GroupDefinitions implements GroupDirectory {
     }
 
     private @Nullable ControlGroup placeOf(TargetPartition target) {
-        return metadata.get().controlGroupsOf(ControlGroupKind.SPC, target.stream()).stream()
-                .filter(group -> group.partition() == target.partition())
-                .findFirst()
-                .orElse(null);
+        return metadata.get()
+                .controlGroup(ControlGroupKind.SPC, target.stream(), target.partition());
     }
 
     @Override

@@ -48,7 +48,8 @@ public final class NodeGroups {
             LogReader reader,
             PeerPort peers,
             DiskReads catchUp,
-            ArrivalRoom arrivals) {}
+            ArrivalRoom arrivals,
+            BackgroundPace pace) {}
 
     /**
      * Settings and services for partitions and consumer groups that serve clients.
@@ -119,7 +120,7 @@ public final class NodeGroups {
                         new ReadMemory(clients.keptBytes()),
                         clients.traffic(),
                         clients.clock()),
-                controller.sender(),
-                controller.timer());
+                new ReplicaPurges(self, controller.sender(), controller.timer()),
+                logs.pace());
     }
 }

@@ -14,11 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The control groups that are open on this node. Reads are thread-safe; only {@link
  * ReplicaDirector} makes changes.
+ *
+ * <p>Only the metadata say whether a group exists: one that is missing here may wait for its turn
+ * to open. {@link #partition(long)} and {@link #consumers} end that wait.
  */
 public final class Partitions {
     private record Slot(ObjectId stream, int index) {}
@@ -30,6 +34,7 @@ public final class Partitions {
     private final Map<Long, TransactionController> transactions = new ConcurrentHashMap<>();
     private final LedSchedules schedules = new LedSchedules();
     private volatile boolean diskFull;
+    private volatile LongConsumer demand = _ -> {};
 
     /** The default limits of a partition, with the node's maximum batch size. */
     public static PartitionLimits limits(int largestBatch) {
@@ -40,6 +45,11 @@ public final class Partitions {
                 base.maxProducers(),
                 base.producerExpiryMs(),
                 base.retryHorizonMs());
+    }
+
+    /** Sets the receiver of the control groups that callers look for. It must return at once. */
+    void onDemand(LongConsumer receiver) {
+        demand = receiver;
     }
 
     void add(StreamController controller) {
@@ -82,6 +92,7 @@ public final class Partitions {
 
     /** The partition with this control group id, or null. */
     public @Nullable StreamController partition(long group) {
+        demand.accept(group);
         return byGroup.get(group);
     }
 
@@ -92,6 +103,7 @@ public final class Partitions {
 
     /** The consumer controller with this control group id, or null. */
     public @Nullable ConsumerController consumers(long group) {
+        demand.accept(group);
         return consumersByGroup.get(group);
     }
 

@@ -32,6 +32,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,38 +44,47 @@ import org.jspecify.annotations.Nullable;
  * is deleted only after a committed deletion.
  *
  * <p>Events arrive on the controller's apply thread and are passed to the shards, where {@link
- * ReplicaLifecycle} carries them out. A consumer controller lives on its partition's shard.
+ * ReplicaLifecycle} carries them out. A consumer controller lives on its partition's shard. When
+ * many designations come at once, those of idle partitions wait in a {@link DesignationQueue}.
  */
 public final class ReplicaDirector implements ControllerListener {
 
     private final NodeId self;
-    private final List<? extends Shard> shards;
+    private final List<DesignationQueue> queues = new ArrayList<>();
+    private final List<PeerChanges> peerChanges = new ArrayList<>();
+    private final BackgroundPace pace;
     private final Partitions partitions;
     private final StreamClock clock;
     private final ReplicaPurges purges;
     private final ReplicaLifecycle replicas;
-    private final Map<Long, Shard> places = new ConcurrentHashMap<>();
+    private final Map<Long, DesignationQueue> places = new ConcurrentHashMap<>();
 
     private volatile long awaited = Long.MAX_VALUE;
     private volatile boolean registered;
 
-    public ReplicaDirector(
+    ReplicaDirector(
             NodeId self,
             List<? extends Shard> shards,
             Partitions partitions,
             GroupDirectory directory,
             StreamServices streamServices,
             ConsumerServices consumerServices,
-            CommandSender sender,
-            DelayedActions timer) {
+            ReplicaPurges purges,
+            BackgroundPace pace) {
         this.self = self;
-        this.shards = shards;
+        this.pace = pace;
         this.partitions = partitions;
         this.clock = streamServices.clock();
-        this.purges = new ReplicaPurges(self, sender, timer);
+        this.purges = purges;
         this.replicas =
                 new ReplicaLifecycle(
                         partitions, directory, streamServices, consumerServices, purges);
+        for (Shard shard : shards) {
+            queues.add(
+                    new DesignationQueue(shard, partitions, replicas, streamServices.logs(), pace));
+            peerChanges.add(new PeerChanges(shard, partitions, pace));
+        }
+        partitions.onDemand(this::hurry);
     }
 
     /**
@@ -89,6 +99,28 @@ public final class ReplicaDirector implements ControllerListener {
     /** Whether the registration was received and the groups are being opened. */
     public boolean isRegistered() {
         return registered;
+    }
+
+    /** Returns true if designations wait for their turn. Thread-safe. */
+    public boolean isBusy() {
+        for (int i = 0; i < queues.size(); i++) {
+            if (queues.get(i).isBusy()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the queue in which a designation of the group may wait, or null. */
+    private @Nullable DesignationQueue busyQueue(long group) {
+        return isBusy() ? places.get(group) : null;
+    }
+
+    private void hurry(long group) {
+        DesignationQueue queue = busyQueue(group);
+        if (queue != null) {
+            queue.shard().execute(() -> queue.advance(group));
+        }
     }
 
     @Override
@@ -114,8 +146,10 @@ public final class ReplicaDirector implements ControllerListener {
             }
         }
         left(state, left);
-        state.streams().forEach(this::streamChanged);
-        partitions.all().forEach(this::configureGroups);
+        if (registered) { // otherwise all groups open with these definitions
+            state.streams().forEach(stream -> streamChanged(state, stream));
+            partitions.all().forEach(this::configureGroups);
+        }
         directSchedules(state);
         registered = true;
     }
@@ -135,7 +169,7 @@ public final class ReplicaDirector implements ControllerListener {
                 case MetadataEvent.Established done ->
                         done.groups().forEach(id -> established(state.controlGroup(id)));
                 case MetadataEvent.ReplicasLeft gone -> left(state, gone.purges());
-                case MetadataEvent.StreamChanged changed -> streamChanged(changed.stream());
+                case MetadataEvent.StreamChanged changed -> streamChanged(state, changed.stream());
                 case MetadataEvent.StreamDeleted deleted -> purge(deleted.tombstone());
                 case MetadataEvent.GroupCreated created ->
                         regrouped.add(created.group().streamId());
@@ -176,26 +210,47 @@ public final class ReplicaDirector implements ControllerListener {
 
     private ScheduleDriver scheduleDriver(ControlGroup group) {
         return new ScheduleDriver(
-                shardOf(group.stream(), group.partition()),
+                queueOf(group).shard(),
                 clock,
                 () -> Optional.ofNullable(partitions.partition(group.id().value())));
     }
 
     private void designated(MetadataView state, Collection<ControlGroup> groups) {
         // Partitions first, because consumer controllers need theirs.
-        groups.stream()
-                .filter(group ->
-                        isNeeded(state, group) || partitions.log(group.id().value()) != null)
-                .sorted(Comparator.comparing(ControlGroup::kind).thenComparing(ControlGroup::id))
-                .forEach(group -> {
-                    StreamInfo stream = state.stream(group.stream());
-                    if (stream != null) {
-                        Shard shard = shardOf(group.stream(), group.partition());
-                        places.put(group.id().value(), shard);
-                        Told told = new Told(group, stream, shard, isNeeded(state, group));
-                        shard.execute(() -> replicas.designate(told));
-                    }
-                });
+        List<ControlGroup> local =
+                groups.stream()
+                        .filter(group ->
+                                isNeeded(state, group)
+                                        || partitions.log(group.id().value()) != null)
+                        .sorted(
+                                Comparator.comparing(ControlGroup::kind)
+                                        .thenComparing(ControlGroup::id))
+                        .toList();
+        for (ControlGroup group : local) {
+            StreamInfo stream = state.stream(group.stream());
+            ControlGroup partition =
+                    group.kind() == ControlGroupKind.SPC
+                            ? group
+                            : state.controlGroup(
+                                    ControlGroupKind.SPC, group.stream(), group.partition());
+            if (stream == null || partition == null) {
+                continue;
+            }
+            DesignationQueue queue = queueOf(group);
+            places.put(group.id().value(), queue);
+            Told told =
+                    new Told(
+                            group,
+                            partition.id().value(),
+                            stream,
+                            queue.shard(),
+                            isNeeded(state, group));
+            if (local.size() > pace.few()) {
+                queue.tellInTurn(told);
+            } else {
+                queue.tell(told);
+            }
+        }
     }
 
     /** A follower cannot tell from its leader's messages that the term is established. */
@@ -203,13 +258,8 @@ public final class ReplicaDirector implements ControllerListener {
         if (group == null || !group.isHeldBy(self) || self.equals(group.leader())) {
             return;
         }
-        shardOf(group.stream(), group.partition())
-                .execute(() -> {
-                    ReplicaLog log = partitions.log(group.id().value());
-                    if (log != null) {
-                        log.established(group.establishedTerm());
-                    }
-                });
+        DesignationQueue queue = queueOf(group);
+        queue.shard().execute(() -> queue.established(group));
     }
 
     /**
@@ -217,31 +267,40 @@ public final class ReplicaDirector implements ControllerListener {
      * controller is.
      */
     private boolean isNeeded(MetadataView state, ControlGroup group) {
+        if (group.isHeldBy(self)) {
+            return true;
+        }
         ControlGroup rider = group.kind() == ControlGroupKind.SPC ? rider(state, group) : null;
-        return group.isHeldBy(self) || (rider != null && rider.isHeldBy(self));
+        return rider != null && rider.isHeldBy(self);
     }
 
     private static @Nullable ControlGroup rider(MetadataView state, ControlGroup partition) {
         return state.controlGroup(ControlGroupKind.SCC, partition.stream(), partition.partition());
     }
 
-    private Shard shardOf(ObjectId stream, int partition) {
-        return shards.get(
-                Math.floorMod(Long.hashCode(stream.value() * 31 + partition), shards.size()));
+    private DesignationQueue queueOf(ControlGroup group) {
+        int hash = Long.hashCode(group.stream().value() * 31 + group.partition());
+        return queues.get(Math.floorMod(hash, queues.size()));
     }
 
     // ------------------------------------------------------------------ peers
 
     /**
      * Passes a message of another node to the group's log, and takes over its payload. Messages for
-     * groups that are not open are dropped; the sender repeats them. Called on the connection's
-     * thread.
+     * groups that are not designated here are dropped; the sender repeats them. Called on the
+     * connection's thread.
      *
      * @throws MalformedMessageException if the payload does not match the message; the connection
      *     should be closed
      */
     public void received(NodeId from, long group, PeerMessage message, @Nullable Payload bytes)
             throws MalformedMessageException {
+        DesignationQueue queue = busyQueue(group);
+        if (queue != null) {
+            PeerPayload checked = Arrivals.check(message, bytes);
+            queue.shard().execute(() -> queue.received(from, group, message, checked));
+            return;
+        }
         ReplicaLog log = partitions.log(group);
         if (log == null) {
             if (bytes != null) {
@@ -261,24 +320,18 @@ public final class ReplicaDirector implements ControllerListener {
 
     /** Reports that a node was connected, reconnected or disconnected. Thread-safe. */
     public void peerChanged(NodeId peer, boolean up) {
-        for (Shard shard : shards) {
-            shard.execute(() -> {
-                for (ReplicaLog log : partitions.logs()) {
-                    if (log.shard().equals(shard)) {
-                        log.peer(peer, up);
-                    }
-                }
-            });
-        }
+        peerChanges.forEach(changes -> changes.changed(peer, up));
     }
 
-    private void streamChanged(StreamInfo stream) {
-        for (int index = 0; index < stream.spec().partitions(); index++) {
-            int partition = index;
+    private void streamChanged(MetadataView state, StreamInfo stream) {
+        for (ControlGroup group : state.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
+            DesignationQueue queue = queueOf(group);
             // Sent to the shard even if the partition is not open: it may be about to open.
-            shardOf(stream.id(), partition)
+            queue.shard()
                     .execute(() -> {
-                        StreamController controller = partitions.partition(stream.id(), partition);
+                        queue.advance(group.id().value());
+                        StreamController controller =
+                                partitions.partition(stream.id(), group.partition());
                         if (controller != null) {
                             controller.configure(stream.spec());
                         }
@@ -335,9 +388,13 @@ public final class ReplicaDirector implements ControllerListener {
         for (Tombstone.Purge purge : purges.mine(all)) {
             long group = purge.controlGroup().value();
             // Uses the assigned shard even if the group is not open: it may be about to open.
-            Shard place = places.remove(group);
-            Shard shard = place == null ? shards.getFirst() : place;
-            shard.execute(() -> replicas.delete(purge, shard));
+            DesignationQueue queue =
+                    Objects.requireNonNullElse(places.remove(group), queues.getFirst());
+            queue.shard()
+                    .execute(() -> {
+                        queue.advance(group);
+                        replicas.delete(purge, queue.shard());
+                    });
         }
     }
 
@@ -354,6 +411,7 @@ public final class ReplicaDirector implements ControllerListener {
     /** Closes all groups, because the node is stopping. */
     public void close() {
         partitions.schedules().close();
+        queues.forEach(queue -> queue.shard().execute(queue::clear));
         for (StreamController partition : List.copyOf(partitions.all())) {
             long group = partition.log().group();
             partition.shard().execute(() -> replicas.close(group, StopReason.SHUTDOWN));

@@ -49,8 +49,19 @@ final class ReplicaLifecycle {
 
     /**
      * A designation on its way to a shard. The group is opened only if it is needed on this node.
+     *
+     * @param partition the control group of the partition, also for its consumer controller
      */
-    record Told(ControlGroup group, StreamInfo stream, Shard shard, boolean needed) {
+    record Told(
+            ControlGroup group, long partition, StreamInfo stream, Shard shard, boolean needed) {
+        long id() {
+            return group.id().value();
+        }
+
+        Told with(ControlGroup newer) {
+            return new Told(newer, partition, stream, shard, needed);
+        }
+
         /** Group and stream are of one version of the metadata, and a promotion starts a term. */
         boolean isMarked() {
             return group.kind() == ControlGroupKind.SPC && stream.spec().isMirror();

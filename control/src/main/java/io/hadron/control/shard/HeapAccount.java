@@ -50,6 +50,7 @@ public final class HeapAccount {
     private final AtomicLong unloaded = new AtomicLong();
     private final AtomicLong loading = new AtomicLong();
     private final Map<Long, Long> byGroup = new ConcurrentHashMap<>();
+    private volatile boolean partial;
 
     /** The bytes of one replica. Shard thread only. */
     public final class Share {
@@ -122,8 +123,13 @@ public final class HeapAccount {
         return sum;
     }
 
+    /** Sets whether replicas are still to be opened. All free heap is kept for their state. */
+    public void setPartial(boolean opening) {
+        partial = opening;
+    }
+
     private long free(long heapBytes) {
-        return (heapBytes - ReplicaCost.ofReplicas(replicas.get())) / 3 * 2 - used();
+        return partial ? 0 : (heapBytes - ReplicaCost.ofReplicas(replicas.get())) / 3 * 2 - used();
     }
 
     /** Tells whether a use may grow by these bytes. */

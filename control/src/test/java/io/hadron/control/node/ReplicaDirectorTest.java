@@ -132,11 +132,17 @@ class ReplicaDirectorTest {
                         new ReadMemory(1 << 20),
                         TrafficObserver.NONE,
                         StreamClock.of(clock)),
-                command ->
-                        CompletableFuture.completedFuture(new SubmitResult.Unavailable("nobody")),
-                (delayMs, action) ->
-                        timer.schedule(
-                                action, delayMs, java.util.concurrent.TimeUnit.MILLISECONDS));
+                new ReplicaPurges(
+                        SELF,
+                        command ->
+                                CompletableFuture.completedFuture(
+                                        new SubmitResult.Unavailable("nobody")),
+                        (delayMs, action) ->
+                                timer.schedule(
+                                        action,
+                                        delayMs,
+                                        java.util.concurrent.TimeUnit.MILLISECONDS)),
+                BackgroundPace.DEFAULT);
     }
 
     @BeforeEach

@@ -7,6 +7,7 @@ import io.hadron.control.log.ArrivalRoom;
 import io.hadron.control.log.LogHost;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.LogSizes;
+import io.hadron.control.node.BackgroundPace;
 import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.Partitions;
@@ -223,7 +224,8 @@ final class LocalNode implements AutoCloseable {
                         new LogReader(store, buffers, shard, TrafficObserver.NONE),
                         peers,
                         shard::execute,
-                        new ArrivalRoom(MEMORY_BYTES)),
+                        new ArrivalRoom(MEMORY_BYTES),
+                        BackgroundPace.DEFAULT),
                 new NodeGroups.Clients(
                         Partitions.limits(config.limits().batchBytes(Integer.MAX_VALUE)),
                         buffers,

@@ -23,16 +23,21 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
     /**
      * Finds the partition of a control group.
      *
-     * @throws RequestFailure if this node has no replica of it; names the leader if it is known
+     * @throws RequestFailure if this node has no open replica of it; names the leader if it is
+     *     known
      */
     StreamController partition(long group) throws RequestFailure {
         StreamController partition = partitions.partition(group);
         if (partition == null) {
-            String message = "this node has no partition with control group " + group;
+
             LeaderHints leaders = new KnownLeaders(metadata);
             throw leaders.leaderOf(group) == null
-                    ? new RequestFailure(ErrorCode.UNKNOWN_PARTITION, message)
-                    : new RequestFailure(leaders.notLeader(group, message));
+                    ? new RequestFailure(
+                            ErrorCode.UNKNOWN_PARTITION,
+                            "this node has no partition with control group " + group)
+                    : new RequestFailure(
+                            leaders.notLeader(
+                                    group, "control group " + group + " is not open on this node"));
         }
         return partition;
     }

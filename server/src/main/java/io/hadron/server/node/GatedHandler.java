@@ -11,6 +11,8 @@ import io.hadron.server.session.HelloAnswer;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
 import io.hadron.server.session.Session;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +22,37 @@ import org.jspecify.annotations.Nullable;
  * be waiting for them.
  */
 final class GatedHandler implements RequestHandler {
+    /**
+     * Requests that need only the metadata and the partitions that they name. An answer about the
+     * whole node would leave out the partitions that are not open yet.
+     */
+    private static final Set<Method> OF_PARTITIONS =
+            EnumSet.of(
+                    Method.METADATA,
+                    Method.WATCH_METADATA,
+                    Method.AUTHENTICATE,
+                    Method.ALLOCATE_PRODUCER,
+                    Method.PRODUCE,
+                    Method.OFFSET,
+                    Method.FETCH,
+                    Method.READ_OPEN,
+                    Method.SUBSCRIBE,
+                    Method.SETTLE,
+                    Method.CLOSE,
+                    Method.TX_OPEN,
+                    Method.TX,
+                    Method.TX_STATUS,
+                    Method.TX_LEASE,
+                    Method.TX_PREPARE,
+                    Method.PIPELINE_FIND,
+                    Method.STAGE_OPEN,
+                    Method.STAGE_REPORT);
+
     private final RequestHandler handler;
     private final Supplier<Readiness> readiness;
     private volatile @Nullable Supplier<@Nullable Failure> troubles;
     private volatile boolean open;
+    private volatile boolean openForPartitions;
 
     GatedHandler(RequestHandler handler, Supplier<Readiness> readiness) {
         this.handler = handler;
@@ -47,6 +76,11 @@ final class GatedHandler implements RequestHandler {
                 "the node is starting: it waits for " + readiness.get().reason());
     }
 
+    /** Lets clients use partitions, while the node opens the others. */
+    void openForPartitions() {
+        openForPartitions = true;
+    }
+
     void open() {
         open = true;
     }
@@ -64,12 +98,16 @@ final class GatedHandler implements RequestHandler {
 
     @Override
     public @Nullable Failure judgeLarge(Session session, long group, int batchBytes) {
-        return open ? handler.judgeLarge(session, group, batchBytes) : notReady();
+        return open || openForPartitions
+                ? handler.judgeLarge(session, group, batchBytes)
+                : notReady();
     }
 
     @Override
     public void handle(Request request) {
-        if (open || request.method() == Method.JOIN) {
+        if (open
+                || request.method() == Method.JOIN
+                || (openForPartitions && OF_PARTITIONS.contains(request.method()))) {
             handler.handle(request);
             return;
         }

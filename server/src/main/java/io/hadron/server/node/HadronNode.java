@@ -113,8 +113,8 @@ public final class HadronNode implements AutoCloseable {
         NettyPeerNetwork peers = openPeerPort(storage, groups);
         long session = register(identity, store, groups, peers);
         joinOtherNodes(store, session, groups, peers);
-        awaitPartitions(identity);
         access.watchAdminToken(identity.self(), controller);
+        awaitPartitions(identity, groups, gate);
         var writers = parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));
         InnerPorts brokers = innerPorts(identity.self(), groups);
         groups.member().onCall(new MemberRequests(api, brokers.bound()));
@@ -307,11 +307,16 @@ public final class HadronNode implements AutoCloseable {
                         version));
     }
 
-    private void awaitPartitions(NodeIdentity identity)
+    private void awaitPartitions(NodeIdentity identity, HostedGroups groups, GatedHandler gate)
             throws NodeStartException, InterruptedException {
         waitsFor("partitions");
+        if (groups.director().isBusy()) {
+            groups.heap().setPartial(true);
+            gate.openForPartitions();
+        }
         OwnGroups own = new OwnGroups(identity.self(), controller::metadata, partitions);
         callOff.awaitDone(() -> Waiting.until("partitions", own::areThere));
+        groups.heap().setPartial(false);
     }
 
     private void serve(GatedHandler gate) {

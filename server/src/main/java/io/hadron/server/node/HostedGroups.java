@@ -8,12 +8,14 @@ import io.hadron.control.log.LogHost;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.LogSizes;
 import io.hadron.control.log.LogTap;
+import io.hadron.control.node.BackgroundPace;
 import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.HeapAccount;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.server.api.Api;
@@ -45,6 +47,7 @@ record HostedGroups(
         ArrivalRoom arrivals,
         TopicRouter topics,
         TrafficObserver traffic,
+        HeapAccount heap,
         SystemWriters.Host systemHost) {
     /** At most 1/8 of direct memory holds batches between deliveries. */
     private static final int KEPT_SHARE = 8;
@@ -100,7 +103,8 @@ record HostedGroups(
                                 reader,
                                 peers,
                                 storage.catchUpReads(),
-                                arrivals),
+                                arrivals,
+                                BackgroundPace.DEFAULT),
                         new NodeGroups.Clients(
                                 Partitions.limits(largestBatch),
                                 storage.buffers(),
@@ -134,7 +138,8 @@ record HostedGroups(
                         definitions::publish,
                         peers,
                         storage.buffers());
-        return new HostedGroups(director, member, peers, arrivals, topics, traffic, systemHost);
+        return new HostedGroups(
+                director, member, peers, arrivals, topics, traffic, reader.heap(), systemHost);
     }
 
     /** The writers must be closed before the node hands its partitions over. */

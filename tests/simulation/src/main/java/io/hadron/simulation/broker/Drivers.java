@@ -5,6 +5,7 @@ import io.hadron.control.log.LogHost;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.LogSizes;
 import io.hadron.control.log.LogTap;
+import io.hadron.control.node.BackgroundPace;
 import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.ReplicaDirector;
@@ -46,6 +47,9 @@ final class Drivers {
     /** For runs with pauses: a retry may wait in the queue of a paused process. */
     private static final PartitionLimits PATIENT =
             new PartitionLimits(MAX_BATCH, 1_500, 16, 10_000, 10_000);
+
+    /** Every second process of a node treats its few groups as a large node treats its many. */
+    private static final BackgroundPace ONE_BY_ONE = new BackgroundPace(0, 1, 15, 1);
 
     private Drivers() {}
 
@@ -101,7 +105,8 @@ final class Drivers {
                         reader,
                         broker.peers(),
                         broker.shard()::execute,
-                        new ArrivalRoom(ROOM)),
+                        new ArrivalRoom(ROOM),
+                        broker.session() % 2 == 0 ? ONE_BY_ONE : BackgroundPace.DEFAULT),
                 new NodeGroups.Clients(
                         pauses ? PATIENT : LIMITS,
                         broker.buffers(),
