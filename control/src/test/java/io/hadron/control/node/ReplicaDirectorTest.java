@@ -1,31 +1,17 @@
 package io.hadron.control.node;
 
+import static io.hadron.control.node.TestNode.OTHER;
+import static io.hadron.control.node.TestNode.SELF;
+import static io.hadron.control.node.TestNode.apply;
+import static io.hadron.control.node.TestNode.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.control.consumer.ConsumerServices;
-import io.hadron.control.log.ArrivalRoom;
-import io.hadron.control.log.LogReader;
-import io.hadron.control.log.LogServices;
 import io.hadron.control.log.PeerPort;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.log.TestHost;
-import io.hadron.control.log.Unheard;
-import io.hadron.control.session.BufferPool;
-import io.hadron.control.session.HeapPayload;
-import io.hadron.control.session.LeaderHints;
-import io.hadron.control.session.TrafficObserver;
-import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.ThreadedShard;
-import io.hadron.control.stream.AwaitingTermBudget;
-import io.hadron.control.stream.NoTransactions;
-import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
-import io.hadron.control.stream.StreamServices;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataEvent;
-import io.hadron.core.cluster.controller.SubmitResult;
-import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
@@ -47,24 +33,13 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.Tombstone;
-import io.hadron.core.partition.PartitionLimits;
-import io.hadron.storage.OpenRequest;
-import io.hadron.storage.StorageConfig;
-import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOp;
-import io.hadron.storage.StoreOpening;
-import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -74,76 +49,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a node opens, tells and deletes, and from when on. */
-@SuppressWarnings("FutureReturnValueIgnored") // timers are never cancelled
 class ReplicaDirectorTest {
-    private static final UUID CLUSTER = new UUID(1, 1);
-    private static final NodeId SELF = new NodeId(1);
-    private static final NodeId OTHER = new NodeId(2);
+
     private static final byte[] KEY = {'x', 'y'};
 
     private final List<Throwable> defects = new CopyOnWriteArrayList<>();
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
-    private final MemoryStore store =
-            (MemoryStore)
-                    ((StoreOpening.Opened)
-                                    MemoryStore.open(
-                                            new MemoryDisk(),
-                                            StorageConfig.at(Path.of("memory")),
-                                            OpenRequest.create(CLUSTER, 1),
-                                            new UUID(2, 1),
-                                            fault -> defects.add(fault.cause()),
-                                            new StoreObserver() {}))
-                            .store();
+
+    private final MemoryStore store = TestNode.store(defects);
     private final ThreadedShard shard = new ThreadedShard("director", store, 1 << 20, defects::add);
     private final Partitions partitions = new Partitions();
-    private final ReplicaDirector director = director();
+    private final ReplicaDirector director =
+            TestNode.director(shard, partitions, PeerPort.NONE, BackgroundPace.DEFAULT);
     private MetadataState state = MetadataState.genesis();
     private List<MetadataEvent> events = List.of();
-
-    private ReplicaDirector director() {
-        BufferPool buffers = bytes -> new HeapPayload(ByteBuffer.allocate(bytes));
-        LogReader reader = new LogReader(store, buffers, shard, TrafficObserver.NONE);
-        LogServices logs =
-                new LogServices(
-                        TestHost.of(SELF),
-                        new Unheard(),
-                        reader,
-                        PeerPort.NONE,
-                        shard::execute,
-                        new ArrivalRoom(1 << 20));
-        InstantSource clock = InstantSource.system();
-        return new ReplicaDirector(
-                SELF,
-                List.of(shard),
-                partitions,
-                new NowhereDirectory(),
-                new StreamServices(
-                        logs,
-                        LeaderHints.NONE,
-                        PartitionLimits.DEFAULT,
-                        TrafficObserver.NONE,
-                        new AwaitingTermBudget(1 << 20),
-                        StreamClock.of(clock),
-                        new NoTransactions()),
-                new ConsumerServices(
-                        logs,
-                        LeaderHints.NONE,
-                        buffers,
-                        new ReadMemory(1 << 20),
-                        TrafficObserver.NONE,
-                        StreamClock.of(clock)),
-                new ReplicaPurges(
-                        SELF,
-                        command ->
-                                CompletableFuture.completedFuture(
-                                        new SubmitResult.Unavailable("nobody")),
-                        (delayMs, action) ->
-                                timer.schedule(
-                                        action,
-                                        delayMs,
-                                        java.util.concurrent.TimeUnit.MILLISECONDS)),
-                BackgroundPace.DEFAULT);
-    }
 
     @BeforeEach
     void begin() {
@@ -167,18 +85,13 @@ class ReplicaDirectorTest {
     @AfterEach
     void end() throws InterruptedException {
         shard.close();
-        timer.shutdownNow();
+
         assertThat(defects).isEmpty();
     }
 
     private void pump() {
         store.runPending();
         shard.schedule(1, this::pump);
-    }
-
-    private static MetadataCommand started(NodeId node, long session) {
-        return new MetadataCommand.NodeStarted(
-                CLUSTER, node, "localhost:740" + node, new UUID(2, node.value()), session, 1_000);
     }
 
     private static DesiredStream stream(long maxRecord) {
@@ -188,11 +101,6 @@ class ReplicaDirectorTest {
                 new StreamWish(
                         StreamType.STANDARD, 1, 2, Retention.UNLIMITED, new DataSize(maxRecord)),
                 Origin.NONE);
-    }
-
-    private static MetadataCommand apply(String id, DesiredObject... objects) {
-        return MetadataCommand.ApplyChangeSet.of(
-                ChangeSet.apply(id, List.of(objects), ChangeSet.Options.NONE), 2_000);
     }
 
     private void run(MetadataCommand command) {

@@ -7,6 +7,16 @@ import org.junit.jupiter.api.Test;
 
 class HeapAccountTest {
     @Test
+    void replicasThatAreNotOpenYetKeepTheFreeHeap() {
+        HeapAccount starting = new HeapAccount();
+        starting.setPartial(true);
+        assertThat(starting.admits(1 << 30, Use.IDS, 64 << 20)).isTrue();
+        assertThat(starting.admits(1 << 30, Use.IDS, 65 << 20)).isFalse();
+        starting.setPartial(false);
+        assertThat(starting.admits(1 << 30, Use.IDS, 65 << 20)).isTrue();
+    }
+
+    @Test
     void largeLoadsTakeTurns() {
         HeapAccount loads = new HeapAccount();
         assertThat(loads.tryLoad(160, 11)).isTrue();

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,20 @@ class LogSurveyTest {
                                 SELF,
                                 Map.of(WRITTEN, new LogEnd(3, 100), QUIET, new LogEnd(3, 90))));
         assertThat(found.inUse()).containsExactly(WRITTEN);
+    }
+
+    @Test
+    void asksForMoreLogsThanOneMessageHolds() {
+        List<ControlGroupId> ids =
+                LongStream.rangeClosed(1, 20_001).mapToObj(ControlGroupId::new).toList();
+        survey.ask(Map.of(OTHER, ids), 0);
+        assertThat(
+                        network.sent.stream()
+                                .flatMap(message ->
+                                        message.getLogSurveyRequest().getGroupsList().stream())
+                                .map(ControlGroupId::new)
+                                .toList())
+                .isEqualTo(ids);
     }
 
     @Test

@@ -19,13 +19,17 @@ import io.hadron.server.network.NodeGreeting;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.session.HelloAnswer;
+import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A starting node answers NOT_READY: clients would take a refusal as final. */
 class StartingNodeTest {
+    private static final ErrorCode PASSED = ErrorCode.INVALID_REQUEST;
+
     private final ServerConfig config =
             ConfigLoader.parse(
                     "test",
@@ -42,7 +46,9 @@ class StartingNodeTest {
                                         method.getName().equals("admit")
                                                 ? CompletableFuture.completedFuture(
                                                         judge((Hello) arguments[1]))
-                                                : null);
+                                                : method.getName().equals("handle")
+                                                        ? pass((Request) arguments[0])
+                                                        : null);
         GatedHandler gate = new GatedHandler(door, () -> Readiness.waitingFor("partitions"));
         var context =
                 new NetworkContext(
@@ -51,6 +57,14 @@ class StartingNodeTest {
                 NetworkServer.start(new NodePorts(config), context, new PooledBuffers(1))) {
             assertThat(askStatus(server, "known")).isEqualTo(ErrorCode.NOT_READY);
             assertThat(askStatus(server, "unknown")).isEqualTo(ErrorCode.NOT_READY);
+            assertThat(ask(server, "known", Method.FETCH)).isEqualTo(ErrorCode.NOT_READY);
+            gate.openForPartitions();
+            assertThat(ask(server, "known", Method.FETCH)).isEqualTo(PASSED);
+            assertThat(ask(server, "unknown", Method.FETCH)).isEqualTo(ErrorCode.NOT_READY);
+            for (Method ofAll :
+                    List.of(Method.STATUS, Method.BACKUP_SURVEY, Method.TX_LIST, Method.BACKLOG)) {
+                assertThat(ask(server, "known", ofAll)).isEqualTo(ErrorCode.NOT_READY);
+            }
             gate.open();
             assertThat(askStatus(server, "unknown")).isEqualTo(ErrorCode.UNAUTHORIZED);
         }
@@ -65,6 +79,13 @@ class StartingNodeTest {
         }
     }
 
+    private static boolean pass(Request request) {
+        request.session()
+                .fail(request.method(), request.correlation(), Failures.of(PASSED, "passed"));
+        request.release();
+        return true;
+    }
+
     private static HelloAnswer judge(Hello hello) {
         return hello.getToken().toStringUtf8().equals("known")
                 ? new HelloAnswer.Accepted("token:known", 0)
@@ -72,6 +93,11 @@ class StartingNodeTest {
     }
 
     private static ErrorCode askStatus(NetworkServer server, String token) throws Exception {
+        return ask(server, token, Method.STATUS);
+    }
+
+    private static ErrorCode ask(NetworkServer server, String token, Method method)
+            throws Exception {
         try (WireClient client = new WireClient(server.port())) {
             client.socket().setSoTimeout(60_000);
             client.send(
@@ -85,7 +111,7 @@ class StartingNodeTest {
                             .build());
             WireClient.Frame answer = client.read();
             if (answer.kind() == FrameKind.WELCOME) {
-                client.send(FrameKind.REQUEST, Method.STATUS, 1, null);
+                client.send(FrameKind.REQUEST, method, 1, null);
                 answer = client.read();
             }
             return ErrorCode.of(answer.failure().getCode());

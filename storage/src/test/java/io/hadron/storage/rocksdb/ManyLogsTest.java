@@ -33,10 +33,14 @@ class ManyLogsTest {
                     ops.add(Batches.append(each, 1, 1 + each % 7, 500 + each, random));
                     if (each % 3 == 0) {
                         ops.add(new StoreOp.TrimPrefix(each, 1));
+                    } else if (each % 11 == 0) {
+                        ops.add(new StoreOp.TrimPrefix(each, 100 + each));
                     }
                 }
                 fixture.write(store, ops.toArray(StoreOp[]::new));
             }
+            // The seek for the end of a log without batches arrives in its neighbour.
+            fixture.write(store, new StoreOp.TruncateSuffix(500, 0));
             before = bounds(store);
         }
         assertThat(before).doesNotHaveDuplicates();
