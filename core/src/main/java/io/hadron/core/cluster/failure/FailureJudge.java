@@ -1,15 +1,14 @@
 package io.hadron.core.cluster.failure;
 
 import io.hadron.core.cluster.MetadataCommand.LostNode;
-import io.hadron.core.cluster.failure.JudgeInput.Link;
 import io.hadron.core.cluster.failure.JudgeInput.Member;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which nodes are lost, from the connections that all nodes report. Runs on every node;
@@ -28,9 +27,12 @@ import org.jspecify.annotations.Nullable;
 public final class FailureJudge {
     private final NodeId self;
     private final FailureSettings settings;
-    private final NavigableMap<NodeId, Member> members = new TreeMap<>();
-    private final NavigableMap<NodeId, NavigableMap<NodeId, Sight>> sights = new TreeMap<>();
+    private final Sightings sights;
     private final NavigableMap<NodeId, Suspicion> suspicions = new TreeMap<>();
+
+    /** The members that are about to be lost or back, so that time alone can have an effect. */
+    private final NavigableMap<NodeId, Member> pending = new TreeMap<>();
+
     private long aloneSinceMs = -1;
     private boolean saidIsolated;
 
@@ -50,8 +52,6 @@ public final class FailureJudge {
                 new FailureSettings(500, 500, 30_000, 120_000, 1_000);
     }
 
-    private record Sight(long session, Link link) {}
-
     /** The history of a node: when it was lost, seen, and reported. -1 = not at present. */
     private static final class Suspicion {
         long lostSinceMs = -1;
@@ -65,6 +65,7 @@ public final class FailureJudge {
     public FailureJudge(NodeId self, FailureSettings settings) {
         this.self = self;
         this.settings = settings;
+        this.sights = new Sightings(self);
     }
 
     /**
@@ -73,17 +74,13 @@ public final class FailureJudge {
      * @param nowMs of a clock that only goes forward
      */
     public List<JudgeEffect> step(JudgeInput input, long nowMs) {
-        switch (input) {
-            case JudgeInput.Members next -> enter(next);
-            case JudgeInput.Seen seen ->
-                    sights.computeIfAbsent(seen.reporter(), node -> new TreeMap<>())
-                            .merge(
-                                    seen.subject(),
-                                    new Sight(seen.session(), seen.link()),
-                                    FailureJudge::newer);
-            case JudgeInput.Tick() -> {}
-        }
-        return judge(nowMs);
+        List<Member> affected =
+                switch (input) {
+                    case JudgeInput.Members next -> enter(next);
+                    case JudgeInput.Seen seen -> enter(seen);
+                    case JudgeInput.Tick() -> List.copyOf(pending.values());
+                };
+        return judge(affected, nowMs);
     }
 
     /**
@@ -92,9 +89,7 @@ public final class FailureJudge {
      */
     public boolean isRestless() {
         boolean aboutToBeAlone = aloneSinceMs >= 0 && !saidIsolated;
-        return aboutToBeAlone
-                || suspicions.values().stream()
-                        .anyMatch(it -> it.lostSinceMs >= 0 || it.seenSinceMs >= 0);
+        return aboutToBeAlone || !pending.isEmpty();
     }
 
     /** Whether this node is cut off, so that its metadata may be outdated. */
@@ -104,7 +99,7 @@ public final class FailureJudge {
 
     /** The members that this node does not reach, by id. */
     public List<NodeId> outOfReach() {
-        return members.keySet().stream().filter(node -> !isReached(node)).toList();
+        return sights.outOfReach();
     }
 
     /**
@@ -112,37 +107,68 @@ public final class FailureJudge {
      * knows.
      */
     public boolean isConnected(NodeId reporter, NodeId subject) {
-        return link(reporter, subject) == Link.UP && !hasLost(subject, reporter);
+        return sights.isConnected(reporter, subject);
     }
 
-    private static Sight newer(Sight known, Sight next) {
-        return next.session() < known.session() ? known : next;
+    /** The members that were found lost, are still out of sight, and are up in the metadata. */
+    public List<LostNode> lost() {
+        return pending.values().stream()
+                .filter(member ->
+                        member.up()
+                                && Objects.requireNonNull(suspicions.get(member.node())).saidMs
+                                        >= 0)
+                .map(member -> new LostNode(member.node(), member.session()))
+                .toList();
     }
 
-    private void enter(JudgeInput.Members next) {
-        members.clear();
-        next.members().forEach(member -> members.put(member.node(), member));
-        sights.keySet().removeIf(node -> !members.containsKey(node));
-        suspicions.keySet().removeIf(node -> !members.containsKey(node));
+    /** One end of each missing connection between members that are up; empty if none is missing. */
+    public List<NodeId> suspects() {
+        return sights.suspects();
     }
 
-    private List<JudgeEffect> judge(long nowMs) {
+    private List<Member> enter(JudgeInput.Members next) {
+        sights.enter(next.members());
+        suspicions.keySet().removeIf(node -> sights.member(node) == null);
+        pending.keySet().retainAll(suspicions.keySet());
+        return sights.members();
+    }
+
+    /**
+     * Returns the members to judge. The connections of this node decide whose reports count at all.
+     */
+    private List<Member> enter(JudgeInput.Seen seen) {
+        sights.add(seen);
+        if (seen.reporter().equals(self)) {
+            return sights.members();
+        }
+        Member subject = sights.member(seen.subject());
+        if (subject != null) {
+            pending.put(subject.node(), subject);
+        }
+        return List.copyOf(pending.values());
+    }
+
+    private List<JudgeEffect> judge(List<Member> affected, long nowMs) {
         List<JudgeEffect> effects = new ArrayList<>();
-        if (seesHalf()) {
+        if (sights.seesHalf()) {
             aloneSinceMs = -1;
             saidIsolated = false;
         } else {
-            aloneSinceMs = aloneSinceMs < 0 ? nowMs : aloneSinceMs;
+            if (aloneSinceMs < 0) {
+                aloneSinceMs = nowMs;
+                suspicions.values().forEach(FailureJudge::forgetTimes);
+            }
             if (!saidIsolated && nowMs - aloneSinceMs >= settings.stableMs()) {
                 saidIsolated = true;
                 effects.add(new JudgeEffect.Isolated());
             }
-            suspicions.values().forEach(FailureJudge::forgetTimes);
+            pending.clear();
             return effects;
         }
         List<LostNode> lost = new ArrayList<>();
-        for (Member member : members.values()) {
+        for (Member member : affected) {
             if (member.node().equals(self) && member.up()) {
+                pending.remove(self);
                 continue; // this node cannot judge itself; other nodes may rightly find it lost
             }
             Suspicion suspicion =
@@ -162,6 +188,11 @@ public final class FailureJudge {
                     effects.add(new JudgeEffect.Restore(member.node(), member.session()));
                 }
             }
+            if (suspicion.lostSinceMs >= 0 || suspicion.seenSinceMs >= 0) {
+                pending.put(member.node(), member);
+            } else {
+                pending.remove(member.node());
+            }
         }
         if (!lost.isEmpty()) {
             effects.add(new JudgeEffect.Depose(lost));
@@ -172,26 +203,6 @@ public final class FailureJudge {
     private static void forgetTimes(Suspicion suspicion) {
         suspicion.lostSinceMs = -1;
         suspicion.seenSinceMs = -1;
-    }
-
-    /**
-     * Whether this node reaches half of the members, itself included. Half is enough, since the
-     * cluster controller commits on one side only. A majority of the members that are up or reached
-     * is enough too: nodes that have been down for long may not have been removed yet.
-     */
-    private boolean seesHalf() {
-        int seen = 0;
-        int there = 0;
-        for (Member member : members.values()) {
-            boolean reached = isReached(member.node());
-            seen += reached ? 1 : 0;
-            there += reached || member.up() ? 1 : 0;
-        }
-        return 2 * seen >= members.size() || 2 * seen > there;
-    }
-
-    private boolean isReached(NodeId node) {
-        return node.equals(self) || link(self, node) == Link.UP;
     }
 
     private boolean isLost(Member member, Suspicion suspicion, long nowMs) {
@@ -257,15 +268,11 @@ public final class FailureJudge {
      * When a process ends, all its connections break at the same time.
      */
     private boolean isGone(Member member) {
-        boolean found = false;
-        for (NodeId node : members.keySet()) {
-            Link link = isReached(node) ? link(node, member.node()) : null;
-            if (link == Link.UP) {
-                return false;
-            }
-            found |= link == Link.GONE;
+        if (sights.sees(member.node()) && sights.member(self) != null) {
+            return false;
         }
-        return found;
+        Sightings.Votes votes = sights.votes(member.node());
+        return votes.see == 0 && votes.gone > 0;
     }
 
     /**
@@ -273,58 +280,20 @@ public final class FailureJudge {
      * out of reach are outdated and do not count.
      */
     private boolean mostHaveLost(Member member) {
-        if (link(self, member.node()) == Link.UP) {
+        if (sights.sees(member.node())) {
             return false;
         }
-        int lost = 0;
-        for (Member witness : witnesses(member)) {
-            boolean says = hasLost(witness.node(), member.node());
-            lost += says && isReached(witness.node()) ? 1 : 0;
-        }
-        return lost >= GroupPair.majority(witnesses(member).size());
+        Sightings.Votes votes = sights.votes(member.node());
+        return votes.witnessesLost >= GroupPair.majority(votes.witnesses);
     }
 
     private boolean mostSee(Member member) {
-        List<Member> up = witnesses(member);
-        List<Member> asked = up.stream().filter(node -> isReached(node.node())).toList();
-        int needed = GroupPair.majority(up.size());
-        if (asked.size() < needed) {
-            // The nodes that are up may all have failed while the lost ones returned. Without the
-            // word of the lost ones, no node would ever be back.
-            asked =
-                    members.values().stream()
-                            .filter(node -> !node.equals(member) && isReached(node.node()))
-                            .toList();
-            needed = GroupPair.majority(asked.size());
-        }
-        return asked.stream().filter(node -> link(node.node(), member.node()) == Link.UP).count()
-                >= needed;
-    }
-
-    private List<Member> witnesses(Member member) {
-        return members.values().stream()
-                .filter(node -> node.up() && !node.node().equals(member.node()))
-                .toList();
-    }
-
-    private boolean hasLost(NodeId witness, NodeId node) {
-        Link link = link(witness, node);
-        return link == Link.LOST || link == Link.GONE;
-    }
-
-    /**
-     * The reported connection to the present process, or null if it is unknown. A report about a
-     * later process counts only if that process is lost: it has replaced the present one, which is
-     * therefore lost too. A later process that is up will register soon.
-     */
-    private @Nullable Link link(NodeId reporter, NodeId subject) {
-        Member member = members.get(subject);
-        NavigableMap<NodeId, Sight> reported = sights.get(reporter);
-        Sight sight = reported == null ? null : reported.get(subject);
-        if (sight == null || member == null || sight.session() < member.session()) {
-            return null;
-        }
-        boolean willRegister = sight.session() > member.session() && sight.link() == Link.UP;
-        return willRegister ? null : sight.link();
+        Sightings.Votes votes = sights.votes(member.node());
+        int needed = GroupPair.majority(votes.witnesses);
+        // The nodes that are up may all have failed while the lost ones returned. Without the
+        // word of the lost ones, no node would ever be back.
+        return votes.witnessesReached < needed
+                ? votes.othersSee >= GroupPair.majority(votes.others)
+                : votes.witnessesSee >= needed;
     }
 }
