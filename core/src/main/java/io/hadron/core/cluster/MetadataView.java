@@ -116,6 +116,23 @@ public interface MetadataView {
      */
     List<ControlGroup> controlGroupsOf(ControlGroupKind kind, ObjectId stream);
 
+    /** The control groups whose data a node holds or still has to delete, by id. */
+    List<ControlGroup> controlGroupsOn(NodeId node);
+
+    /** The control groups that have learners or whose term is not established, by id. */
+    Collection<ControlGroup> unsettledControlGroups();
+
+    NodeShare shareOf(NodeId node);
+
+    /** Entries of one view that another view lacks, or has with other values. */
+    record Difference(
+            List<NodeInfo> nodes, List<StreamInfo> streams, List<ControlGroup> controlGroups) {}
+
+    /**
+     * Compares two views. If commands led from one to the other, only their changes are visited.
+     */
+    Difference notIn(MetadataView other);
+
     /** Deleted objects whose data some nodes still have. */
     Collection<Tombstone> tombstones();
 

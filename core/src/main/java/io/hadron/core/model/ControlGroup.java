@@ -47,7 +47,9 @@ public record ControlGroup(
 
     public ControlGroup {
         replicas = distinct(replicas);
-        establishedReplicas = distinct(establishedReplicas);
+        // One list for both sets saves heap on every node.
+        establishedReplicas =
+                establishedReplicas.equals(replicas) ? replicas : distinct(establishedReplicas);
         learners = ascending(learners);
         caughtUp = ascending(caughtUp);
         leaving = ascending(leaving);
@@ -243,7 +245,10 @@ public record ControlGroup(
             List<NodeId> newLearners,
             List<NodeId> newCaughtUp) {
         TreeSet<NodeId> left = new TreeSet<>(leaving);
-        left.addAll(holders());
+        left.addAll(learners);
+        if (!members.containsAll(replicas) || !members.containsAll(establishedReplicas)) {
+            left.addAll(holders());
+        }
         members.forEach(left::remove);
         newEstablished.forEach(left::remove);
         newLearners.forEach(left::remove);
@@ -263,8 +268,10 @@ public record ControlGroup(
     }
 
     private static List<NodeId> distinct(List<NodeId> nodes) {
-        if (new TreeSet<>(nodes).size() != nodes.size()) {
-            throw new IllegalArgumentException("a node is named twice: " + nodes);
+        for (int i = 1; i < nodes.size(); i++) {
+            if (nodes.indexOf(nodes.get(i)) < i) {
+                throw new IllegalArgumentException("a node is named twice: " + nodes);
+            }
         }
         return List.copyOf(nodes);
     }

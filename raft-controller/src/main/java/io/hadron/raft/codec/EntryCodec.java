@@ -12,7 +12,6 @@ import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
-import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Tombstone;
@@ -191,7 +190,7 @@ public final class EntryCodec {
                 new ObjectId(group.getStream()),
                 group.getPartition(),
                 ValueCodec.nodes(group.getReplicasList()),
-                new NodeId(group.getLeader()),
+                ValueCodec.node(group.getLeader()),
                 group.getTerm(),
                 group.getEstablishedTerm(),
                 ValueCodec.nodes(group.getEstablishedReplicasList()),

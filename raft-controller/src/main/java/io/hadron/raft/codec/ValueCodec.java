@@ -20,12 +20,18 @@ import io.hadron.proto.wire.CrcPurge;
 import io.hadron.proto.wire.CrcRef;
 import io.hadron.proto.wire.CrcUuid;
 import io.hadron.proto.wire.CrcWorkSpec;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Encodes small values that occur in both commands and entries. */
 final class ValueCodec {
+    /** Shared, since each control group names several nodes. */
+    private static final List<NodeId> NODES =
+            IntStream.range(0, 2_048).mapToObj(NodeId::new).toList();
+
     private ValueCodec() {}
 
     static CrcUuid encode(UUID id) {
@@ -161,7 +167,13 @@ final class ValueCodec {
     }
 
     static List<NodeId> nodes(List<Integer> numbers) {
-        return numbers.stream().map(NodeId::new).toList();
+        NodeId[] nodes = new NodeId[numbers.size()];
+        Arrays.setAll(nodes, i -> node(numbers.get(i)));
+        return List.of(nodes);
+    }
+
+    static NodeId node(int number) {
+        return number >= 0 && number < NODES.size() ? NODES.get(number) : new NodeId(number);
     }
 
     static CrcGroupTerm encode(GroupTerm group) {

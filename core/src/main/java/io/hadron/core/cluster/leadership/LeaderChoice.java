@@ -10,6 +10,7 @@ import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeInfo;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -94,10 +95,7 @@ public final class LeaderChoice {
             Map<NodeId, Map<ControlGroupId, LogEnd>> survey) {
         LeaderSpread spread = new LeaderSpread(view);
         List<NewLeader> chosen = new ArrayList<>();
-        for (GroupPair pair : GroupPair.all(view)) {
-            if (!lost.contains(pair.leader())) {
-                continue;
-            }
+        for (GroupPair pair : GroupPair.ledBy(view, lost)) {
             List<NodeId> able = pair.leaders(node -> view.isUp(node) && !lost.contains(node));
             NodeId next = spread.least(pair.stream(), furthest(pair, able, survey));
             if (next != null) {
@@ -117,10 +115,22 @@ public final class LeaderChoice {
      */
     public static List<MetadataCommand.TermChange> cutOff(
             MetadataView view, BiPredicate<NodeId, NodeId> connected) {
+        return cutOff(view, connected, view.nodes().stream().map(NodeInfo::id).toList());
+    }
+
+    /**
+     * The same, without a look at partitions that cannot be affected.
+     *
+     * @param suspects at least one end of each missing connection between nodes that are up
+     */
+    public static List<MetadataCommand.TermChange> cutOff(
+            MetadataView view, BiPredicate<NodeId, NodeId> connected, Collection<NodeId> suspects) {
+        List<ControlGroup> affected = new ArrayList<>(view.unsettledControlGroups());
+        suspects.forEach(node -> affected.addAll(view.controlGroupsOn(node)));
         LeaderSpread spread = new LeaderSpread(view);
         Reach reach = new Reach(view, connected);
         List<MetadataCommand.TermChange> changes = new ArrayList<>();
-        for (GroupPair pair : GroupPair.all(view)) {
+        for (GroupPair pair : GroupPair.containing(view, affected)) {
             if (!view.isUp(pair.leader()) || reach.goesOn(pair)) {
                 continue;
             }

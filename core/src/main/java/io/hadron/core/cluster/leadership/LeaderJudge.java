@@ -103,7 +103,7 @@ public final class LeaderJudge {
         }
         TreeSet<ControlGroupId> idle = new TreeSet<>();
         extendPatience(view, nowMs);
-        for (ControlGroup group : view.controlGroups()) {
+        for (ControlGroup group : view.unsettledControlGroups()) {
             GroupPair pair = group.isEstablished() ? null : GroupPair.of(view, group.id());
             if (pair != null && idle.add(pair.data().id()) && isOverdue(view, pair, nowMs)) {
                 due.add(pair.data());
@@ -139,7 +139,7 @@ public final class LeaderJudge {
             }
         }
         backlog.clear();
-        for (ControlGroup group : view.controlGroups()) {
+        for (ControlGroup group : view.unsettledControlGroups()) {
             if (!group.isEstablished()) {
                 backlog.merge(group.leader(), 1, Integer::sum);
             }

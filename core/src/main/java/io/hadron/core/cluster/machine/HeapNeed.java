@@ -48,10 +48,12 @@ public final class HeapNeed {
         }
         MetadataState next = MetadataMachine.apply(state, state.version() + 1, command).state();
         List<Problem> problems = new ArrayList<>();
+        ReplicaCost present = ReplicaCost.planned(state);
+        ReplicaCost planned = ReplicaCost.planned(next);
         for (NodeInfo node : next.nodes()) {
             long heap = node.profile().heapBytes();
-            long before = ReplicaCost.planned(state).of(node.id());
-            long after = ReplicaCost.planned(next).of(node.id());
+            long before = present.of(node.id());
+            long after = planned.of(node.id());
             if (heap > 0 && after > heap && after > before) {
                 long added = (long) next.partitionCount() - state.partitionCount();
                 problems.add(refusal(node, added, heap, before, after));

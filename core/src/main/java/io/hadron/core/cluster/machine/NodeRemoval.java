@@ -80,7 +80,7 @@ final class NodeRemoval {
                     "bring the other members back, or wait until copies are made; to accept the"
                             + " loss: --accept-loss");
         }
-        boolean holds = state.controlGroups().stream().anyMatch(g -> g.isHeldBy(node.id()));
+        boolean holds = state.shareOf(node.id()).held() > 0;
         return node.isUp() && holds
                 ? Problem.of(
                         ProblemCode.NODE_NOT_DRAINED,
@@ -130,7 +130,7 @@ final class NodeRemoval {
     private void leaveGroups(NodeId node) {
         GroupEdits edits = new GroupEdits(editor);
         LeaderSpread spread = new LeaderSpread(editor.state());
-        for (GroupPair pair : GroupPair.all(state)) {
+        for (GroupPair pair : GroupPair.on(state, node)) {
             GroupPair now = withoutLeaving(pair, node);
             List<NodeId> learners =
                     now.isMember(node)

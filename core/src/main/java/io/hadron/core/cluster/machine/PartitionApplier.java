@@ -99,7 +99,7 @@ final class PartitionApplier {
         editor.emit(new MetadataEvent.GroupDeleted(group, tombstone));
     }
 
-    /** Created on first use, since it reads all control groups. */
+    /** Created on first use, since it reads all nodes. */
     private Placement placement() {
         if (placement == null) {
             placement = new Placement(before);

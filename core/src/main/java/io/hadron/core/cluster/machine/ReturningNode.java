@@ -46,7 +46,11 @@ final class ReturningNode {
      * @return the number of control groups that the node leads in a new term
      */
     int startTerms(Loss loss, long timeMs) {
-        for (GroupPair pair : GroupPair.all(editor.state())) {
+        List<GroupPair> pairs =
+                loss == Loss.NOTHING
+                        ? GroupPair.ledBy(editor.state(), List.of(node))
+                        : GroupPair.on(editor.state(), node);
+        for (GroupPair pair : pairs) {
             if (loss == Loss.UNSYNCED && !pair.isNew() && pair.countsAlone(node)) {
                 resume(pair);
             } else if (loss != Loss.NOTHING && pair.isHeldBy(node)) {

@@ -1,17 +1,18 @@
 package io.hadron.core.cluster.placement;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.placement.Tally.Aim;
 import io.hadron.core.cluster.placement.Tally.Gain;
 import io.hadron.core.cluster.quorum.GroupPair;
-import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.ObjectId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,21 @@ import org.jspecify.annotations.Nullable;
 final class DesiredSet {
     private final MetadataView view;
     private final Placement placement;
-    private final HeapRoom room;
+    private final Map<Long, Long> stateBytes;
+    private @Nullable HeapRoom room;
 
-    DesiredSet(MetadataView view, Placement placement, HeapRoom room) {
+    DesiredSet(MetadataView view, Placement placement, Map<Long, Long> stateBytes) {
         this.view = view;
         this.placement = placement;
-        this.room = room;
+        this.stateBytes = stateBytes;
+    }
+
+    /** Created on first use, since most plans move no replica. */
+    HeapRoom room() {
+        if (room == null) {
+            room = new HeapRoom(view, stateBytes);
+        }
+        return room;
     }
 
     /**
@@ -44,7 +54,7 @@ final class DesiredSet {
                 return false;
             }
         }
-        return placement.domains().crowding(set) == 0;
+        return !placement.canSpread(set);
     }
 
     /**
@@ -59,9 +69,9 @@ final class DesiredSet {
             set.remove(placement.surplus(pair.stream(), set, pair.leader()));
         }
         List<NodeId> candidates = newcomers(pair);
-        List<NodeId> unwanted = unwanted(pair);
+        Predicate<NodeId> allowed = node -> mayReceive(pair, node);
         while (set.size() < wish) {
-            NodeId next = placement.addition(pair.stream(), set, unwanted, candidates);
+            NodeId next = placement.addition(pair.stream(), set, allowed, candidates);
             if (next == null) {
                 break;
             }
@@ -72,15 +82,12 @@ final class DesiredSet {
                 set.add(node);
             }
         }
-        return whole ? spread(pair.stream(), set, candidates, unwanted) : set;
+        return whole ? spread(pair.stream(), set, candidates, allowed) : set;
     }
 
     /** The set after one exchange that spreads it better over zones and racks, or the same set. */
     private List<NodeId> spread(
-            ObjectId stream,
-            List<NodeId> set,
-            List<NodeId> candidates,
-            Collection<NodeId> unwanted) {
+            ObjectId stream, List<NodeId> set, List<NodeId> candidates, Predicate<NodeId> allowed) {
         Domains domains = placement.domains();
         int now = domains.crowding(set);
         if (now == 0) {
@@ -91,7 +98,9 @@ final class DesiredSet {
         boolean known = false;
         for (NodeId out : set) {
             List<NodeId> rest = without(set, out);
-            NodeId in = placement.addition(stream, rest, withOut(unwanted, out), candidates);
+            NodeId in =
+                    placement.addition(
+                            stream, rest, allowed.and(node -> !node.equals(out)), candidates);
             if (in == null) {
                 continue;
             }
@@ -120,8 +129,27 @@ final class DesiredSet {
      * The set after one exchange that evens out replicas and does not crowd a zone or rack; null if
      * there is none.
      */
-    @Nullable List<NodeId> balanced(GroupPair pair, Predicate<Gain> worth) {
-        return swap(pair, placement.targets(), worth);
+    @Nullable List<NodeId> balanced(GroupPair pair, Aim aim) {
+        List<NodeId> into = receivers(pair, aim, node -> mayReceive(pair, node));
+        return swap(pair, into, aim::isServedBy);
+    }
+
+    /** Whether an exchange would serve the aim, if all nodes could receive the partition. */
+    boolean isUneven(GroupPair pair, Aim aim) {
+        return !receivers(pair, aim, _ -> true).isEmpty();
+    }
+
+    /** The best receiver for each member that has one, by id. */
+    private List<NodeId> receivers(GroupPair pair, Aim aim, Predicate<NodeId> allowed) {
+        List<NodeId> found = new ArrayList<>();
+        for (NodeId out : pair.replicas()) {
+            NodeId in = placement.receiver(aim, pair.stream(), pair.replicas(), out, allowed);
+            if (in != null) {
+                found.add(in);
+            }
+        }
+        Collections.sort(found);
+        return found;
     }
 
     private @Nullable List<NodeId> swap(GroupPair pair, List<NodeId> into, Predicate<Gain> worth) {
@@ -130,7 +158,6 @@ final class DesiredSet {
             return null;
         }
         int crowding = placement.domains().crowding(set);
-        List<NodeId> unwanted = unwanted(pair);
         List<NodeId> best = null;
         Gain most = Gain.NONE;
         for (NodeId out : set) {
@@ -139,7 +166,7 @@ final class DesiredSet {
                 if (!worth.test(gain)
                         || gain.compareTo(most) <= 0
                         || set.contains(in)
-                        || unwanted.contains(in)) {
+                        || !mayReceive(pair, in)) {
                     continue;
                 }
                 List<NodeId> next = without(set, out);
@@ -155,38 +182,26 @@ final class DesiredSet {
 
     /** Learners that may become members. */
     List<NodeId> newcomers(GroupPair pair) {
-        List<NodeId> targets = placement.targets();
         return pair.learners().stream()
-                .filter(node -> !pair.isMember(node) && targets.contains(node))
+                .filter(node -> !pair.isMember(node) && placement.isTarget(node))
                 .toList();
     }
 
-    /** Nodes that still have to delete their former copy, or lack the heap. */
-    private List<NodeId> unwanted(GroupPair pair) {
-        TreeSet<NodeId> nodes = new TreeSet<>();
-        for (ControlGroup group : pair.groups()) {
-            nodes.addAll(group.leaving());
-        }
-        for (NodeId node : placement.targets()) {
-            if (!room.fits(pair, node)) {
-                nodes.add(node);
-            }
-        }
-        return List.copyOf(nodes);
+    /** False for a node that still has to delete its former copy, or lacks the heap. */
+    private boolean mayReceive(GroupPair pair, NodeId node) {
+        return pair.groups().stream().noneMatch(group -> group.leaving().contains(node))
+                && room().fits(pair, node);
     }
 
     private boolean stays(NodeId id) {
+        if (placement.isTarget(id)) {
+            return true;
+        }
         NodeInfo node = view.node(id);
         return node != null && node.mode() != NodeMode.DRAINING;
     }
 
     private static List<NodeId> without(Collection<NodeId> set, NodeId node) {
         return new ArrayList<>(set.stream().filter(other -> !other.equals(node)).toList());
-    }
-
-    private static List<NodeId> withOut(Collection<NodeId> unwanted, NodeId node) {
-        List<NodeId> more = new ArrayList<>(unwanted);
-        more.add(node);
-        return more;
     }
 }

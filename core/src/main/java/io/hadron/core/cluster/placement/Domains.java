@@ -3,18 +3,40 @@ package io.hadron.core.cluster.placement;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import java.util.Collection;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The zones and racks of nodes, which fail as a whole. A node without a zone or rack shares none.
+ * Not thread-safe.
  */
 public final class Domains {
+    private static final int ZONE_WEIGHT = 1_000;
+
+    /** The numbers of a zone and a rack; 0 = none. */
+    record Site(int zone, int rack) {
+        int crowding(Site other) {
+            return (zone != 0 && zone == other.zone ? ZONE_WEIGHT : 0)
+                    + (rack != 0 && rack == other.rack ? 1 : 0);
+        }
+
+        int crowding(Site[] others) {
+            int sum = 0;
+            for (Site other : others) {
+                sum += crowding(other);
+            }
+            return sum;
+        }
+    }
+
     private final Function<NodeId, @Nullable NodeInfo> nodes;
+    private final Map<NodeId, Site> sites = new LinkedHashMap<>();
+    private final Map<String, Integer> numbers = new LinkedHashMap<>(Map.of("", 0));
 
     /**
-     * @param nodes finds a node; null if it is unknown
+     * @param nodes finds a node; null if it is unknown. Asked once for each node
      */
     public Domains(Function<NodeId, @Nullable NodeInfo> nodes) {
         this.nodes = nodes;
@@ -25,47 +47,47 @@ public final class Domains {
      * than pairs in one rack.
      */
     public int crowding(Collection<NodeId> nodes) {
-        List<NodeId> all = List.copyOf(nodes);
-        int zones = 0;
-        int racks = 0;
-        for (int i = 0; i < all.size(); i++) {
-            for (int j = i + 1; j < all.size(); j++) {
-                zones += sameZone(all.get(i), all.get(j)) ? 1 : 0;
-                racks += sameRack(all.get(i), all.get(j)) ? 1 : 0;
+        Site[] all = sites(nodes, null);
+        int sum = 0;
+        for (int i = 0; i < all.length; i++) {
+            for (int j = i + 1; j < all.length; j++) {
+                sum += all[i].crowding(all[j]);
             }
         }
-        return zones * 1_000 + racks;
+        return sum;
     }
 
     /** The increase of {@link #crowding} if a node joins the set. */
     public int crowdingOf(NodeId node, Collection<NodeId> nodes) {
-        int zones = 0;
-        int racks = 0;
-        for (NodeId other : nodes) {
-            if (!other.equals(node)) {
-                zones += sameZone(node, other) ? 1 : 0;
-                racks += sameRack(node, other) ? 1 : 0;
+        return site(node).crowding(sites(nodes, node));
+    }
+
+    Site[] sites(Collection<NodeId> set, @Nullable NodeId except) {
+        Site[] found = new Site[set.size() - (except != null && set.contains(except) ? 1 : 0)];
+        int next = 0;
+        for (NodeId node : set) {
+            if (!node.equals(except)) {
+                found[next++] = site(node);
             }
         }
-        return zones * 1_000 + racks;
+        return found;
     }
 
-    private boolean sameZone(NodeId left, NodeId right) {
-        String zone = zone(left);
-        return !zone.isEmpty() && zone.equals(zone(right));
+    Site site(NodeId id) {
+        Site site = sites.get(id);
+        if (site == null) {
+            NodeInfo node = nodes.apply(id);
+            site =
+                    node == null
+                            ? new Site(0, 0)
+                            : new Site(
+                                    number(node.profile().zone()), number(node.profile().rack()));
+            sites.put(id, site);
+        }
+        return site;
     }
 
-    private boolean sameRack(NodeId left, NodeId right) {
-        NodeInfo one = nodes.apply(left);
-        NodeInfo other = nodes.apply(right);
-        return one != null
-                && other != null
-                && !one.profile().rack().isEmpty()
-                && one.profile().rack().equals(other.profile().rack());
-    }
-
-    private String zone(NodeId id) {
-        NodeInfo node = nodes.apply(id);
-        return node == null ? "" : node.profile().zone();
+    private int number(String name) {
+        return numbers.computeIfAbsent(name, _ -> numbers.size());
     }
 }

@@ -22,7 +22,7 @@ public final class Drains {
                         .anyMatch(node -> !node.id().equals(id) && node.isUsable() && node.isUp());
         return room
                 ? 0
-                : view.controlGroups().stream()
+                : view.controlGroupsOn(id).stream()
                         .filter(group -> group.leader().equals(id))
                         .filter(group ->
                                 group.replicas().stream()

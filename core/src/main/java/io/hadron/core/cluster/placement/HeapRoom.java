@@ -3,15 +3,22 @@ package io.hadron.core.cluster.placement;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +34,7 @@ public final class HeapRoom {
 
     private final Map<Long, Long> stateBytes;
     private final ReplicaCost cost;
-    private final Map<NodeId, Load> loads = new TreeMap<>();
+    private final Map<NodeId, Load> loads = new LinkedHashMap<>();
 
     private static final class Load {
         long heap;
@@ -49,19 +56,22 @@ public final class HeapRoom {
         for (NodeInfo node : view.nodes()) {
             Load load = new Load();
             load.heap = node.profile().heapBytes();
-            load.replicas = cost.ofEmptyNode();
+            load.replicas = cost.of(node.id());
             if (load.heap > 0) {
                 loads.put(node.id(), load);
             }
         }
-        view.controlGroups()
-                .forEach(group ->
-                        loads.forEach((node, load) -> {
-                            if (group.isHeldBy(node)) {
-                                add(load, group);
-                            }
-                        }));
-        loads.values().forEach(load -> load.limit = limit(load.heap));
+        for (long id : stateBytes.keySet()) {
+            ControlGroup group = id > 0 ? view.controlGroup(new ControlGroupId(id)) : null;
+            if (group != null) {
+                group.holders().stream()
+                        .map(loads::get)
+                        .filter(Objects::nonNull)
+                        .forEach(load -> load.state += stateOf(group));
+            }
+        }
+        Map<Long, Long> limits = new TreeMap<>();
+        loads.values().forEach(load -> load.limit = limits.computeIfAbsent(load.heap, this::limit));
     }
 
     /**
@@ -80,8 +90,12 @@ public final class HeapRoom {
 
     private void add(Load load, ControlGroup group) {
         load.replicas += cost.of(group);
+        load.state += stateOf(group);
+    }
+
+    private long stateOf(ControlGroup group) {
         // The rest is for snapshots and the garbage collector.
-        load.state += stateBytes.getOrDefault(group.id().value(), 0L) / 2 * 3;
+        return stateBytes.getOrDefault(group.id().value(), 0L) / 2 * 3;
     }
 
     private Load loadOf(GroupPair pair) {
@@ -123,12 +137,12 @@ public final class HeapRoom {
     public static @Nullable String shortage(
             MetadataView view, Map<Long, Long> stateBytes, @Nullable NodeId leaving) {
         HeapRoom room = new HeapRoom(view, stateBytes);
-        List<NodeId> staying =
+        Set<NodeId> staying =
                 view.nodes().stream()
                         .filter(node ->
                                 node.mode() != NodeMode.DRAINING && !node.id().equals(leaving))
                         .map(NodeInfo::id)
-                        .toList();
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
         List<NodeId> usable =
                 view.nodes().stream()
                         .filter(NodeInfo::isUsable)
@@ -137,11 +151,17 @@ public final class HeapRoom {
                         .toList();
         List<String> names = new ArrayList<>();
         long bytes = 0;
-        for (GroupPair pair : GroupPair.all(view)) {
+        for (GroupPair pair :
+                leaving == null ? lacking(view, staying) : GroupPair.on(view, leaving)) {
             StreamInfo stream = view.stream(pair.stream());
             if (stream != null && (leaving == null || pair.isHeldBy(leaving))) {
                 long missing =
-                        stream.spec().replicas() - staying.stream().filter(pair::isHeldBy).count();
+                        stream.spec().replicas()
+                                - pair.groups().stream()
+                                        .flatMap(group -> group.holders().stream())
+                                        .distinct()
+                                        .filter(staying::contains)
+                                        .count();
                 if (missing > 0 && !room.place(pair, missing, usable)) {
                     names.add(stream.name() + "/" + pair.data().partition());
                     bytes += room.loadOf(pair).need();
@@ -158,6 +178,20 @@ public final class HeapRoom {
                         + ": "
                         + Math.ceilDiv(bytes, MIB)
                         + " MiB are needed";
+    }
+
+    /** The partitions whose current set is too small, or has a member that does not stay. */
+    private static List<GroupPair> lacking(MetadataView view, Set<NodeId> staying) {
+        List<ControlGroup> found = new ArrayList<>();
+        for (StreamInfo stream : view.streams()) {
+            for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
+                if (group.replicas().size() < stream.spec().replicas()
+                        || !staying.containsAll(group.replicas())) {
+                    found.add(group);
+                }
+            }
+        }
+        return GroupPair.containing(view, found);
     }
 
     /** Plans the replicas for which there are nodes. Returns false if one does not fit. */

@@ -4,7 +4,7 @@ import io.hadron.core.cluster.MetadataCommand.TermChange;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.placement.Rebalancer.InSync;
 import io.hadron.core.cluster.placement.Rebalancer.Limits;
-import io.hadron.core.cluster.placement.Tally.Gain;
+import io.hadron.core.cluster.placement.Tally.Aim;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ final class LeaderPlanner {
     private final Limits limits;
     private final InSync inSync;
     private final LeaderSpread spread;
+    private final Tally led;
     private final List<TermChange> terms = new ArrayList<>();
     private int leaderMoves;
 
@@ -35,6 +37,7 @@ final class LeaderPlanner {
         this.limits = limits;
         this.inSync = inSync;
         this.spread = new LeaderSpread(view);
+        this.led = spread.tally();
     }
 
     List<TermChange> terms() {
@@ -87,35 +90,80 @@ final class LeaderPlanner {
         if (next == null || next.equals(pair.leader())) {
             return false;
         }
-        if (leaderMoves < limits.leaderMoves()) {
+        if (mayMove()) {
             leaderMoves++;
             start(pair, next, pair.replicas(), pair.learners());
         }
         return true;
     }
 
-    /** Evens out the leaders of these partitions, within each stream first. */
-    void evenLeaders(List<GroupPair> atRest) {
+    /**
+     * Evens out the leaders of these partitions, within each stream first.
+     *
+     * @param others further partitions that may move for the totals; their streams are even
+     */
+    void evenLeaders(List<GroupPair> atRest, Supplier<List<GroupPair>> others) {
         Map<ObjectId, List<GroupPair>> streams = new TreeMap<>();
         for (GroupPair pair : atRest) {
             streams.computeIfAbsent(pair.stream(), id -> new ArrayList<>()).add(pair);
         }
         List<GroupPair> staying = new ArrayList<>();
         streams.forEach((stream, pairs) ->
-                staying.addAll(evenLeaders(pairs, spread.leastOf(stream), Gain::evensStream)));
-        if (leaderMoves < limits.leaderMoves()
-                && staying.stream().noneMatch(this::isStreamUneven)) {
-            evenLeaders(staying, spread.leastInAll(), Gain::evensTotals);
+                staying.addAll(
+                        mayMove()
+                                        && pairs.stream()
+                                                .anyMatch(pair -> hasWorthyMove(pair, Aim.STREAM))
+                                ? evenStream(stream, pairs)
+                                : pairs));
+        if (mayMove() && !hasEvenTotals() && staying.stream().noneMatch(this::isStreamUneven)) {
+            staying.addAll(others.get());
+            staying.sort(Comparator.comparing(GroupPair::stream));
+            evenTotals(staying);
+        }
+    }
+
+    private boolean mayMove() {
+        return leaderMoves < limits.leaderMoves();
+    }
+
+    private boolean hasEvenTotals() {
+        int least = leastTotal();
+        return view.nodes().stream()
+                .allMatch(node -> !node.isUp() || led.total(node.id()) - least < Tally.UNEVEN);
+    }
+
+    private int leastTotal() {
+        return view.nodes().stream()
+                .filter(node -> node.isUp() && node.isUsable())
+                .mapToInt(node -> led.total(node.id()))
+                .min()
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    Tally tally() {
+        return led;
+    }
+
+    private void evenTotals(List<GroupPair> pairs) {
+        int least = leastTotal();
+        LeaderQueue queue = new LeaderQueue(pairs, spread.leastInAll());
+        for (GroupPair pair = queue.next();
+                pair != null && mayMove() && led.total(pair.leader()) - least >= Tally.UNEVEN;
+                pair = queue.next()) {
+            if (evenLeader(pair, Aim.TOTALS)) {
+                queue.reorder();
+            }
         }
     }
 
     /** Returns the partitions whose leaders stay. */
-    private List<GroupPair> evenLeaders(
-            List<GroupPair> pairs, Comparator<NodeId> least, Predicate<Gain> worth) {
-        LeaderQueue queue = new LeaderQueue(pairs, least);
+    private List<GroupPair> evenStream(ObjectId stream, List<GroupPair> pairs) {
+        LeaderQueue queue = new LeaderQueue(pairs, spread.leastOf(stream));
         List<GroupPair> staying = new ArrayList<>();
         for (GroupPair pair = queue.next(); pair != null; pair = queue.next()) {
-            if (!evenLeader(pair, worth)) {
+            if (evenLeader(pair, Aim.STREAM)) {
+                queue.reorder();
+            } else {
                 staying.add(pair);
             }
         }
@@ -123,11 +171,11 @@ final class LeaderPlanner {
     }
 
     /** Returns whether the leader moves. */
-    private boolean evenLeader(GroupPair pair, Predicate<Gain> worth) {
-        if (leaderMoves >= limits.leaderMoves()) {
+    private boolean evenLeader(GroupPair pair, Aim aim) {
+        if (!mayMove()) {
             return false;
         }
-        NodeId next = better(pair, node -> isInSync(pair, node), worth);
+        NodeId next = better(pair, node -> isInSync(pair, node), aim);
         if (next == null) {
             return false;
         }
@@ -140,18 +188,16 @@ final class LeaderPlanner {
      * True if another leader would make the stream more even, now or when that replica is in sync.
      */
     private boolean isStreamUneven(GroupPair pair) {
-        return better(pair, node -> !inSync.hasFailed(pair.data(), node), Gain::evensStream)
-                != null;
+        return better(pair, node -> !inSync.hasFailed(pair.data(), node), Aim.STREAM) != null;
     }
 
-    private @Nullable NodeId better(
-            GroupPair pair, Predicate<NodeId> wanted, Predicate<Gain> worth) {
-        if (!hasWorthyMove(pair, worth)) {
+    private @Nullable NodeId better(GroupPair pair, Predicate<NodeId> wanted, Aim aim) {
+        if (!hasWorthyMove(pair, aim)) {
             return null;
         }
         List<NodeId> able = pair.leaders(node -> takesLeaders(node, true) && wanted.test(node));
         NodeId next = spread.least(pair.stream(), able);
-        boolean moves = next != null && worth.test(spread.gain(pair.stream(), pair.leader(), next));
+        boolean moves = next != null && led.serves(aim, pair.stream(), pair.leader(), next);
         return moves ? next : null;
     }
 
@@ -159,9 +205,9 @@ final class LeaderPlanner {
      * Comes before any question about replication lag. Other nodes must answer those questions, and
      * cannot do so in time for all partitions of a large cluster.
      */
-    private boolean hasWorthyMove(GroupPair pair, Predicate<Gain> worth) {
+    boolean hasWorthyMove(GroupPair pair, Aim aim) {
         for (NodeId node : pair.replicas()) {
-            if (worth.test(spread.gain(pair.stream(), pair.leader(), node))) {
+            if (led.serves(aim, pair.stream(), pair.leader(), node) && takesLeaders(node, true)) {
                 return true;
             }
         }

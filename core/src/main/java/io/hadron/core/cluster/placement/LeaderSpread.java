@@ -1,9 +1,6 @@
 package io.hadron.core.cluster.placement;
 
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.placement.Tally.Gain;
-import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import java.util.Collection;
@@ -15,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * within each stream first, then over all streams.
  */
 public final class LeaderSpread {
-    private final Tally led = new Tally();
+    private final Tally led;
 
     public LeaderSpread(MetadataView view) {
-        for (ControlGroup group : view.controlGroups()) {
-            if (group.kind() == ControlGroupKind.SPC) {
-                led.add(group.stream(), group.leader(), 1);
-            }
-        }
+        this.led = Tally.ofLeaders(view);
+    }
+
+    Tally tally() {
+        return led;
     }
 
     /** Sorts nodes by the number of partitions of a stream that they lead. */
@@ -40,13 +37,12 @@ public final class LeaderSpread {
      * candidates.
      */
     public @Nullable NodeId least(ObjectId stream, Collection<NodeId> candidates) {
+        if (candidates.size() < 2) {
+            return candidates.stream().findAny().orElse(null);
+        }
         return candidates.stream()
                 .min(leastOf(stream).thenComparing(Comparator.naturalOrder()))
                 .orElse(null);
-    }
-
-    Gain gain(ObjectId stream, NodeId from, NodeId to) {
-        return led.gain(stream, from, to);
     }
 
     public void move(ObjectId stream, NodeId from, NodeId to) {

@@ -1,10 +1,10 @@
 package io.hadron.core.cluster.placement;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.placement.Shelves.Ranking;
+import io.hadron.core.cluster.placement.Tally.Aim;
 import io.hadron.core.cluster.placement.Tally.Gain;
 import io.hadron.core.cluster.quorum.GroupPair;
-import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
@@ -12,6 +12,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +30,15 @@ public final class Placement {
     private final MetadataView view;
     private final Domains domains;
     private final LeaderSpread leaders;
-    private final Tally replicas = new Tally();
+    private final Tally replicas;
     private final List<NodeInfo> usable = new ArrayList<>();
     private final List<NodeId> targets;
+    private final Shelves shelves;
+    private final Ranking byTotal;
+    private @Nullable Rankings latest;
+
+    /** The targets by their replicas and by their leaders of one stream. */
+    private record Rankings(ObjectId stream, Ranking replicas, Ranking leaders) {}
 
     public Placement(MetadataView view) {
         this.view = view;
@@ -41,11 +50,21 @@ public final class Placement {
             }
         }
         this.targets = usable.stream().filter(NodeInfo::isUp).map(NodeInfo::id).toList();
-        for (ControlGroup group : view.controlGroups()) {
-            if (group.kind() == ControlGroupKind.SPC) {
-                group.replicas().forEach(node -> add(group.stream(), node, 1));
-            }
+        this.replicas = Tally.ofReplicas(view);
+        this.shelves = new Shelves(targets, domains);
+        this.byTotal = shelves.ranking(Comparator.comparingInt(replicas::total));
+    }
+
+    private Rankings rankings(ObjectId stream) {
+        if (latest == null || !latest.stream().equals(stream)) {
+            Comparator<NodeId> least = replicas.leastOf(stream);
+            latest =
+                    new Rankings(
+                            stream,
+                            shelves.ranking(least),
+                            shelves.ranking(leaders.leastOf(stream).thenComparing(least)));
         }
+        return latest;
     }
 
     /** The number of nodes that may hold new replicas, up or down. */
@@ -74,20 +93,15 @@ public final class Placement {
         }
         List<NodeId> chosen = new ArrayList<>();
         while (chosen.size() < count) {
-            Comparator<NodeInfo> order =
+            NodeId up =
                     chosen.isEmpty()
-                            ? Comparator.comparing(NodeInfo::state)
-                                    .thenComparing(NodeInfo::id, leaders.leastOf(stream))
-                            : Comparator.comparing(NodeInfo::state)
-                                    .thenComparingInt(n -> domains.crowdingOf(n.id(), chosen));
+                            ? rankings(stream).leaders().first()
+                            : addition(stream, chosen, _ -> true, List.of());
             chosen.add(
-                    usable.stream()
-                            .filter(node -> !chosen.contains(node.id()))
-                            .min(
-                                    order.thenComparing(NodeInfo::id, replicas.leastOf(stream))
-                                            .thenComparing(NodeInfo::id))
-                            .orElseThrow()
-                            .id());
+                    up != null
+                            ? up
+                            : best(stream, chosen, usable.stream().map(NodeInfo::id))
+                                    .orElseThrow());
         }
         chosen.forEach(node -> add(stream, node, 1));
         if (!chosen.isEmpty()) {
@@ -99,22 +113,84 @@ public final class Placement {
     /**
      * The best node to add to a set, among those that are up; null if there is none.
      *
-     * @param unwanted nodes that must not be chosen
-     * @param preferred nodes that are chosen before all others
+     * @param allowed the nodes that may be chosen
+     * @param preferred targets that are chosen before all others
      */
     @Nullable NodeId addition(
             ObjectId stream,
             Collection<NodeId> set,
-            Collection<NodeId> unwanted,
+            Predicate<NodeId> allowed,
             Collection<NodeId> preferred) {
-        return targets.stream()
-                .filter(node -> !set.contains(node) && !unwanted.contains(node))
+        NodeId known =
+                preferred.isEmpty()
+                        ? null
+                        : best(stream, set, preferred.stream().filter(allowed)).orElse(null);
+        return known != null
+                ? known
+                : rankings(stream)
+                        .replicas()
+                        .leastCrowding(
+                                domains.sites(set, null),
+                                node -> !set.contains(node) && allowed.test(node));
+    }
+
+    private Optional<NodeId> best(
+            ObjectId stream, Collection<NodeId> set, Stream<NodeId> candidates) {
+        return candidates
+                .filter(node -> !set.contains(node))
                 .min(
-                        Comparator.comparing((NodeId node) -> !preferred.contains(node))
-                                .thenComparingInt(node -> domains.crowdingOf(node, set))
+                        Comparator.comparingInt((NodeId node) -> domains.crowdingOf(node, set))
                                 .thenComparing(replicas.leastOf(stream))
-                                .thenComparing(Comparator.naturalOrder()))
-                .orElse(null);
+                                .thenComparing(Comparator.naturalOrder()));
+    }
+
+    /**
+     * The target that serves the aim best in place of a member, and crowds the set no more; null if
+     * there is none.
+     */
+    @Nullable NodeId receiver(
+            Aim aim, ObjectId stream, List<NodeId> set, NodeId out, Predicate<NodeId> allowed) {
+        int most = replicas.count(aim, stream, out) - Tally.UNEVEN;
+        if (most < 0) {
+            return null;
+        }
+        Ranking ranking = aim == Aim.STREAM ? rankings(stream).replicas() : byTotal;
+        NodeId least = ranking.first();
+        if (least == null || replicas.count(aim, stream, least) > most) {
+            return null;
+        }
+        Domains.Site[] rest = domains.sites(set, out);
+        return ranking.within(
+                domains.site(out).crowding(rest),
+                rest,
+                node -> replicas.count(aim, stream, node) <= most,
+                node ->
+                        !set.contains(node)
+                                && replicas.serves(aim, stream, out, node)
+                                && allowed.test(node));
+    }
+
+    /** Whether no node has so many replicas that a target could take one for the totals. */
+    boolean hasEvenTotals() {
+        NodeId least = byTotal.first();
+        return least == null
+                || view.nodes().stream()
+                        .allMatch(node ->
+                                replicas.total(node.id()) - replicas.total(least) < Tally.UNEVEN);
+    }
+
+    /** Whether a target in place of one member would spread the set better over zones and racks. */
+    boolean canSpread(List<NodeId> set) {
+        if (domains.crowding(set) == 0) {
+            return false;
+        }
+        for (NodeId out : set) {
+            Domains.Site[] rest = domains.sites(set, out);
+            if (shelves.anyCrowdsLess(domains.site(out).crowding(rest), rest, set)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -142,10 +218,27 @@ public final class Placement {
 
     void add(ObjectId stream, NodeId node, int count) {
         replicas.add(stream, node, count);
+        byTotal.changed(node);
+        if (latest != null) {
+            latest.replicas().changed(node);
+            latest.leaders().changed(node);
+        }
     }
 
-    /** The nodes that are up and may hold new replicas, by id. */
-    List<NodeId> targets() {
-        return targets;
+    /** See {@link Tally#isChanged}. */
+    boolean isChanged() {
+        return replicas.isChanged();
+    }
+
+    /** See {@link Tally#release}. */
+    void release(ObjectId stream) {
+        replicas.release(stream);
+        leaders.tally().release(stream);
+        latest = null;
+    }
+
+    /** Whether the node is up and may hold new replicas. */
+    boolean isTarget(NodeId node) {
+        return shelves.contains(node);
     }
 }

@@ -5,7 +5,7 @@ import io.hadron.core.cluster.MetadataCommand.LearnerChange;
 import io.hadron.core.cluster.MetadataCommand.SetLearners;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.placement.Tally.Gain;
+import io.hadron.core.cluster.placement.Tally.Aim;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
@@ -16,12 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Plans the next steps that bring leaders and replicas to where they belong: replaces lost leaders,
  * empties draining nodes, replaces removed nodes, gives each stream its number of replicas, spreads
- * them over zones and racks, and evens out leaders and replicas, within each stream first. It has
+ * them over zones and racks, and evens out leaders and replicas, within each stream first. It needs
  * no memory: moves under way are visible in the metadata, so another node can continue them.
  *
  * <p>A replica moves in three steps. The new node becomes a learner. When it has caught up, a term
@@ -33,7 +32,7 @@ public final class Rebalancer {
     private final Limits limits;
     private final Placement placement;
     private final LeaderPlanner leaders;
-    private final HeapRoom room;
+    private final PlanScope scope;
     private final DesiredSet desired;
     private final List<LearnerChange> learners = new ArrayList<>();
     private final List<GroupPair> atRest = new ArrayList<>();
@@ -82,13 +81,18 @@ public final class Rebalancer {
         }
     }
 
-    private Rebalancer(MetadataView view, Limits limits, InSync inSync, HeapRoom room) {
+    private Rebalancer(
+            MetadataView view,
+            Limits limits,
+            InSync inSync,
+            Map<Long, Long> stateBytes,
+            PlanMemory memory) {
         this.view = view;
         this.limits = limits;
         this.placement = new Placement(view);
         this.leaders = new LeaderPlanner(view, limits, inSync);
-        this.room = room;
-        this.desired = new DesiredSet(view, placement, room);
+        this.desired = new DesiredSet(view, placement, stateBytes);
+        this.scope = new PlanScope(view, memory, placement, desired, leaders);
         this.copies = new Copies(limits.copies());
     }
 
@@ -111,11 +115,21 @@ public final class Rebalancer {
      */
     public static List<MetadataCommand> plan(
             MetadataView view, Limits limits, InSync inSync, Map<Long, Long> stateBytes) {
-        return new Rebalancer(view, limits, inSync, new HeapRoom(view, stateBytes)).plan();
+        return plan(view, limits, inSync, stateBytes, new PlanMemory());
+    }
+
+    /** The same plan with less work, for a caller that plans again and again. */
+    public static List<MetadataCommand> plan(
+            MetadataView view,
+            Limits limits,
+            InSync inSync,
+            Map<Long, Long> stateBytes,
+            PlanMemory memory) {
+        return new Rebalancer(view, limits, inSync, stateBytes, memory).plan();
     }
 
     private List<MetadataCommand> plan() {
-        List<GroupPair> pairs = GroupPair.all(view);
+        List<GroupPair> pairs = scope.restless();
         for (GroupPair pair : pairs) {
             List<NodeId> receivers = receivers(pair);
             if (!receivers.isEmpty()) {
@@ -136,12 +150,16 @@ public final class Rebalancer {
      */
     private void even() {
         if (limits.evenReplicas() && atRest.size() + waiting.size() == considered) {
-            atRest.removeIf(pair -> evenReplicas(pair, Gain::evensStream));
-            atRest.removeIf(pair -> evenReplicas(pair, Gain::evensTotals));
+            atRest.removeIf(pair -> evenReplicas(pair, Aim.STREAM));
+            if (scope.hasUnevenReplicas()) {
+                atRest.addAll(scope.calm());
+                atRest.sort(GroupPair.ORDER);
+                atRest.removeIf(pair -> evenReplicas(pair, Aim.TOTALS));
+            }
         }
         atRest.addAll(waiting);
         if (limits.evenLeaders()) {
-            leaders.evenLeaders(atRest);
+            leaders.evenLeaders(atRest, scope::calmForLeaders);
         }
     }
 
@@ -226,20 +244,23 @@ public final class Rebalancer {
      * too many replicas, and other nodes do not stay idle.
      */
     private void expect(GroupPair pair, List<NodeId> set) {
+        if (isSame(set, pair.replicas())) {
+            return;
+        }
         pair.replicas().forEach(node -> placement.add(pair.stream(), node, -1));
         set.forEach(node -> placement.add(pair.stream(), node, 1));
-        set.forEach(node -> room.take(pair, node));
+        set.forEach(node -> desired.room().take(pair, node));
     }
 
     /**
      * Moves a replica if that evens out their number. Returns true if a copy has begun or waits for
      * room.
      */
-    private boolean evenReplicas(GroupPair pair, Predicate<Gain> worth) {
+    private boolean evenReplicas(GroupPair pair, Aim aim) {
         if (!pair.learners().isEmpty()) {
             return false;
         }
-        List<NodeId> set = desired.balanced(pair, worth);
+        List<NodeId> set = desired.balanced(pair, aim);
         if (set == null) {
             return false;
         }

@@ -5,6 +5,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -31,10 +32,22 @@ public final class ReplicaCost {
     private final long groupBytes;
     private final Map<ObjectId, Integer> consumerGroups = new TreeMap<>();
 
+    /** The heap for consumer groups beyond the first of each stream. */
+    private final Map<NodeId, Long> furtherGroups = new LinkedHashMap<>();
+
     private ReplicaCost(MetadataView view, long groupBytes) {
         this.view = view;
         this.groupBytes = groupBytes;
         view.groups().forEach(group -> consumerGroups.merge(group.streamId(), 1, Integer::sum));
+        consumerGroups.forEach((stream, count) -> {
+            if (count > 1) {
+                for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SCC, stream)) {
+                    group.holders()
+                            .forEach(node ->
+                                    furtherGroups.merge(node, groupBytes * (count - 1), Long::sum));
+                }
+            }
+        });
     }
 
     public static ReplicaCost atRest(MetadataView view) {
@@ -51,15 +64,10 @@ public final class ReplicaCost {
     }
 
     public long of(NodeId node) {
-        return ofEmptyNode()
-                + view.controlGroups().stream()
-                        .filter(group -> group.isHeldBy(node))
-                        .mapToLong(this::of)
-                        .sum();
-    }
-
-    long ofEmptyNode() {
-        return NODE_BYTES + KNOWN_BYTES * view.controlGroups().size();
+        return NODE_BYTES
+                + KNOWN_BYTES * view.controlGroups().size()
+                + HELD_BYTES * view.shareOf(node).held()
+                + furtherGroups.getOrDefault(node, 0L);
     }
 
     long of(ControlGroup group) {

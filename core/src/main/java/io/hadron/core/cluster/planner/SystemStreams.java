@@ -98,7 +98,7 @@ public final class SystemStreams {
         }
         Set<ObjectId> own = new TreeSet<>(all(view).stream().map(StreamInfo::id).toList());
         List<ControlGroup> held =
-                view.controlGroups().stream().filter(group -> group.isHeldBy(id)).toList();
+                view.controlGroupsOn(id).stream().filter(group -> group.isHeldBy(id)).toList();
         return !held.isEmpty() && held.stream().allMatch(group -> own.contains(group.stream()));
     }
 

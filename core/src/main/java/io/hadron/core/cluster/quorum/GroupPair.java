@@ -8,6 +8,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  * members, leader and learners, and change them together. Each has its own term.
  */
 public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
+    /**
+     * By the id of the partition's control group. Choices of leaders and replicas depend on this
+     * order.
+     */
+    public static final Comparator<GroupPair> ORDER =
+            Comparator.comparing(pair -> pair.data().id());
+
     /** The pair that a control group belongs to, or null if there is none. */
     public static @Nullable GroupPair of(MetadataView view, ControlGroupId id) {
         ControlGroup group = view.controlGroup(id);
@@ -35,13 +43,55 @@ public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
                 data, view.controlGroup(ControlGroupKind.SCC, data.stream(), data.partition()));
     }
 
-    /** All pairs, by the id of the partition's control group. */
-    public static List<GroupPair> all(MetadataView view) {
-        List<GroupPair> pairs = new ArrayList<>();
-        for (ControlGroup group : view.controlGroups()) {
-            if (group.kind() == ControlGroupKind.SPC) {
-                pairs.add(of(view, group));
+    /** The pairs of which a node holds data or still has to delete some, in {@link #ORDER}. */
+    public static List<GroupPair> on(MetadataView view, NodeId node) {
+        return containing(view, view.controlGroupsOn(node));
+    }
+
+    /** The pairs that these nodes lead, in {@link #ORDER}. */
+    public static List<GroupPair> ledBy(MetadataView view, Collection<NodeId> nodes) {
+        List<ControlGroup> led = new ArrayList<>();
+        for (NodeId node : nodes) {
+            for (ControlGroup group : view.controlGroupsOn(node)) {
+                if (group.kind() == ControlGroupKind.SPC && group.leader().equals(node)) {
+                    led.add(group);
+                }
             }
+        }
+        return containing(view, led);
+    }
+
+    /** The pairs of these control groups, each once, in {@link #ORDER}. */
+    public static List<GroupPair> containing(MetadataView view, Collection<ControlGroup> groups) {
+        List<ControlGroup> partitions = new ArrayList<>(groups.size());
+        for (ControlGroup group : groups) {
+            ControlGroup data =
+                    group.kind() == ControlGroupKind.SPC
+                            ? group
+                            : view.controlGroup(
+                                    ControlGroupKind.SPC, group.stream(), group.partition());
+            if (data != null) {
+                partitions.add(data);
+            }
+        }
+        partitions.sort(Comparator.comparing(ControlGroup::id));
+        List<GroupPair> pairs = new ArrayList<>();
+        for (ControlGroup data : partitions) {
+            if (pairs.isEmpty() || !pairs.getLast().data().id().equals(data.id())) {
+                pairs.add(of(view, data));
+            }
+        }
+        return pairs;
+    }
+
+    /** The pairs of a stream, by partition. */
+    public static List<GroupPair> ofStream(MetadataView view, ObjectId stream) {
+        List<ControlGroup> consumers = view.controlGroupsOf(ControlGroupKind.SCC, stream);
+        List<GroupPair> pairs = new ArrayList<>();
+        for (ControlGroup data : view.controlGroupsOf(ControlGroupKind.SPC, stream)) {
+            pairs.add(
+                    new GroupPair(
+                            data, consumers.isEmpty() ? null : consumers.get(data.partition())));
         }
         return pairs;
     }
@@ -81,7 +131,7 @@ public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
     }
 
     public boolean isHeldBy(NodeId node) {
-        return groups().stream().anyMatch(group -> group.isHeldBy(node));
+        return data.isHeldBy(node) || (consumers != null && consumers.isHeldBy(node));
     }
 
     /** Whether the node counts and is the only holder of both control groups. */
@@ -105,9 +155,10 @@ public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
 
     /** Whether both control groups may recover from this node. */
     boolean countsForRecovery(NodeId node) {
-        return groups().stream()
-                .filter(ControlGroup::wasEstablished)
-                .allMatch(group -> group.countsForRecovery(node));
+        return (!data.wasEstablished() || data.countsForRecovery(node))
+                && (consumers == null
+                        || !consumers.wasEstablished()
+                        || consumers.countsForRecovery(node));
     }
 
     /**
@@ -209,7 +260,9 @@ public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
 
     /** The number of members that are not learners. */
     public static int counted(Collection<NodeId> members, Collection<NodeId> learners) {
-        return (int) members.stream().filter(node -> !learners.contains(node)).count();
+        return learners.isEmpty()
+                ? members.size()
+                : (int) members.stream().filter(node -> !learners.contains(node)).count();
     }
 
     public static int majority(int size) {

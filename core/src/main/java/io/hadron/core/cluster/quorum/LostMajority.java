@@ -38,7 +38,7 @@ public final class LostMajority {
                     return info != null && info.isUp();
                 };
         List<Survivor> found = new ArrayList<>();
-        for (GroupPair pair : GroupPair.all(view)) {
+        for (GroupPair pair : GroupPair.on(view, node)) {
             if (pair.isMember(node) && !recoversByItself(pair, isUp)) {
                 List<NodeId> choice = whole(pair, isUp);
                 if (choice.contains(node)) {

@@ -7,6 +7,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Finds the control groups that would lose data, or their majority, without a node. */
 public final class OnlyCopies {
@@ -24,17 +25,16 @@ public final class OnlyCopies {
     /** The control groups that need the node as a counted member of their last established set. */
     public static List<OnlyCopy> of(MetadataView view, NodeId node) {
         List<OnlyCopy> found = new ArrayList<>();
-        for (ControlGroup group : view.controlGroups()) {
+        for (ControlGroup group : view.controlGroupsOn(node)) {
             if (!group.countsForRecovery(node)) {
                 continue;
             }
             int others = 0;
-            boolean oneIsUp = false;
+            boolean oneIsUp = !isLastLive(group, node, view::isUp);
             for (NodeId other : group.establishedReplicas()) {
                 NodeInfo info = view.node(other);
                 if (!other.equals(node) && info != null && group.countsForRecovery(other)) {
                     others++;
-                    oneIsUp |= info.isUp();
                 }
             }
             if (!oneIsUp || others < GroupPair.majority(group.establishedReplicas().size())) {
@@ -42,6 +42,16 @@ public final class OnlyCopies {
             }
         }
         return found;
+    }
+
+    /** Whether the node has a counted copy, and no other node that is up has one. */
+    public static boolean isLastLive(ControlGroup group, NodeId node, Predicate<NodeId> isUp) {
+        for (NodeId other : group.establishedReplicas()) {
+            if (!other.equals(node) && group.countsForRecovery(other) && isUp.test(other)) {
+                return false;
+            }
+        }
+        return group.countsForRecovery(node);
     }
 
     /** The kind, stream and partition of a control group, for messages. */

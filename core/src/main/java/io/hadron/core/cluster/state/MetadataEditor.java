@@ -62,6 +62,19 @@ public final class MetadataEditor {
         return editor;
     }
 
+    /** Adds stored entries to the state before the first command. */
+    void load(Iterable<StateEntry> entries) {
+        List<ControlGroup> groups = new ArrayList<>();
+        for (StateEntry entry : entries) {
+            if (entry instanceof StateEntry.ControlGroupEntry(ControlGroup group)) {
+                groups.add(group);
+            } else {
+                tables.put(entry);
+            }
+        }
+        tables.controlGroups = new GroupTable(groups);
+    }
+
     /** A snapshot of the present state. */
     public MetadataState state() {
         return new MetadataState(version, new Tables(tables));
@@ -143,7 +156,7 @@ public final class MetadataEditor {
 
     public @Nullable ControlGroup controlGroup(
             ControlGroupKind kind, ObjectId stream, int partition) {
-        return tables.partitions.get(new Tables.PartitionKey(kind, stream, partition));
+        return tables.controlGroups.get(kind, stream, partition);
     }
 
     /** The pair that a control group belongs to, or null if there is none. */

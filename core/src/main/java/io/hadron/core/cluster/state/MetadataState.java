@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.state;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.NodeShare;
 import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.machine.Digest;
 import io.hadron.core.model.AuditRecord;
@@ -56,7 +57,7 @@ public final class MetadataState implements MetadataView {
      */
     public static MetadataState load(Iterable<StateEntry> entries, long version) {
         MetadataEditor editor = MetadataEditor.genesis(version);
-        entries.forEach(editor::put);
+        editor.load(entries);
         return editor.state();
     }
 
@@ -119,9 +120,7 @@ public final class MetadataState implements MetadataView {
         schedules().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.links.values().forEach(link -> all.add(new StateEntry.ObjectEntry(link)));
         tables.work.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
-        tables.controlGroups
-                .values()
-                .forEach(group -> all.add(new StateEntry.ControlGroupEntry(group)));
+        controlGroups().forEach(group -> all.add(new StateEntry.ControlGroupEntry(group)));
         tables.tombstones.values().forEach(dead -> all.add(new StateEntry.TombstoneEntry(dead)));
         tables.requests.values().forEach(done -> all.add(new StateEntry.RequestEntry(done)));
         tables.branches.values().forEach(branch -> all.add(new StateEntry.BranchEntry(branch)));
@@ -293,25 +292,41 @@ public final class MetadataState implements MetadataView {
     @Override
     public @Nullable ControlGroup controlGroup(
             ControlGroupKind kind, ObjectId stream, int partition) {
-        return tables.partitions.get(new Tables.PartitionKey(kind, stream, partition));
+        return tables.controlGroups.get(kind, stream, partition);
     }
 
     @Override
     public Collection<ControlGroup> controlGroups() {
-        return tables.controlGroups.values();
+        return tables.controlGroups.all();
     }
 
     @Override
     public List<ControlGroup> controlGroupsOf(ControlGroupKind kind, ObjectId stream) {
-        List<ControlGroup> found = new ArrayList<>();
-        Tables.PartitionKey from = new Tables.PartitionKey(kind, stream, 0);
-        for (ControlGroup group : tables.partitions.valuesFrom(from)) {
-            if (group.kind() != kind || !group.stream().equals(stream)) {
-                break;
-            }
-            found.add(group);
-        }
-        return found;
+        return tables.controlGroups.of(kind, stream);
+    }
+
+    @Override
+    public List<ControlGroup> controlGroupsOn(NodeId node) {
+        return tables.controlGroups.on(node);
+    }
+
+    @Override
+    public Collection<ControlGroup> unsettledControlGroups() {
+        return tables.controlGroups.unsettled();
+    }
+
+    @Override
+    public NodeShare shareOf(NodeId node) {
+        return tables.controlGroups.share(node);
+    }
+
+    @Override
+    public Difference notIn(MetadataView other) {
+        Tables theirs = ((MetadataState) other).tables;
+        return new Difference(
+                tables.nodes.valuesNotIn(theirs.nodes),
+                tables.streams.valuesNotIn(theirs.streams),
+                tables.controlGroups.notIn(theirs.controlGroups));
     }
 
     @Override

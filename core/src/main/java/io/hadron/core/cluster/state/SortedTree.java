@@ -2,9 +2,14 @@ package io.hadron.core.cluster.state;
 
 import java.util.AbstractCollection;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +35,53 @@ final class SortedTree<K extends Comparable<K>, V> {
         return new SortedTree<>(null);
     }
 
+    /**
+     * Builds a tree, in linear time if the values are sorted. Of equal keys the last one counts.
+     */
+    static <K extends Comparable<K>, V> SortedTree<K, V> of(
+            Collection<V> values, Function<V, K> key) {
+        List<Map.Entry<K, V>> sorted = new ArrayList<>(values.size());
+        values.forEach(value -> sorted.add(Map.entry(key.apply(value), value)));
+        sorted.sort(Map.Entry.comparingByKey());
+        int count = 0;
+        for (int i = 0; i < sorted.size(); i++) {
+            if (i + 1 == sorted.size()
+                    || sorted.get(i).getKey().compareTo(sorted.get(i + 1).getKey()) != 0) {
+                sorted.set(count++, sorted.get(i));
+            }
+        }
+        return new SortedTree<>(build(sorted, 0, count));
+    }
+
+    private static <K extends Comparable<K>, V> @Nullable Node<K, V> build(
+            List<Map.Entry<K, V>> sorted, int from, int to) {
+        if (from == to) {
+            return null;
+        }
+        int middle = (from + to) >>> 1;
+        Map.Entry<K, V> entry = sorted.get(middle);
+        return node(
+                entry.getKey(),
+                entry.getValue(),
+                build(sorted, from, middle),
+                build(sorted, middle + 1, to));
+    }
+
     public int size() {
         return size(root);
     }
 
     public @Nullable V get(K key) {
+        Node<K, V> found = find(key);
+        return found == null ? null : found.value;
+    }
+
+    private @Nullable Node<K, V> find(K key) {
         Node<K, V> at = root;
         while (at != null) {
             int order = key.compareTo(at.key);
             if (order == 0) {
-                return at.value;
+                return at;
             }
             at = order < 0 ? at.left : at.right;
         }
@@ -112,6 +154,28 @@ final class SortedTree<K extends Comparable<K>, V> {
     /** The values of all keys from {@code from} on, sorted by key. */
     public Iterable<V> valuesFrom(K from) {
         return () -> new Ascending<>(root, from);
+    }
+
+    /** The values that the other tree lacks, sorted by key. Shared subtrees are skipped. */
+    List<V> valuesNotIn(SortedTree<K, V> other) {
+        List<V> found = new ArrayList<>();
+        other.addLacking(root, found);
+        return found;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equals would walk both subtrees
+    private void addLacking(@Nullable Node<K, V> at, List<V> found) {
+        if (at == null) {
+            return;
+        }
+        Node<K, V> own = find(at.key);
+        if (own != at) {
+            addLacking(at.left, found);
+            if (own == null || !Objects.equals(own.value, at.value)) {
+                found.add(at.value);
+            }
+            addLacking(at.right, found);
+        }
     }
 
     @Override

@@ -1,14 +1,10 @@
 package io.hadron.core.cluster.state;
 
-import java.util.Comparator;
-
 /**
  * The key under which an entry is stored. Numbers have a fixed length, so that keys sort like the
  * numbers in them.
  */
 public record StateKey(Table table, String key) implements Comparable<StateKey> {
-    private static final Comparator<StateKey> ORDER =
-            Comparator.comparing(StateKey::table).thenComparing(StateKey::key);
 
     /**
      * The kinds of entries. Their numbers are stored, so they never change; new kinds go to the
@@ -52,6 +48,6 @@ public record StateKey(Table table, String key) implements Comparable<StateKey> 
 
     @Override
     public int compareTo(StateKey other) {
-        return ORDER.compare(this, other);
+        return table == other.table ? key.compareTo(other.key) : table.compareTo(other.table);
     }
 }

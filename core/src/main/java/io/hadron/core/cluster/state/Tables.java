@@ -3,8 +3,6 @@ package io.hadron.core.cluster.state;
 import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.ControlGroupId;
-import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Managed;
@@ -26,6 +24,7 @@ import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * The maps of the state, with their indexes. Only the {@link MetadataEditor} that made a copy
@@ -42,7 +41,6 @@ final class Tables {
     SortedTree<ObjectRef, WorkInfo> work = SortedTree.empty();
     SortedTree<String, LinkInfo> links = SortedTree.empty();
     SortedTree<QualifiedName, ScheduleInfo> schedules = SortedTree.empty();
-    SortedTree<ControlGroupId, ControlGroup> controlGroups = SortedTree.empty();
     SortedTree<ObjectId, Tombstone> tombstones = SortedTree.empty();
     SortedTree<Long, CompletedRequest> requests = SortedTree.empty();
     SortedTree<String, Managed> branches = SortedTree.empty();
@@ -53,14 +51,15 @@ final class Tables {
     SortedTree<QualifiedName, GroupInfo> groupNames = SortedTree.empty();
     SortedTree<QualifiedName, PipelineInfo> pipelineNames = SortedTree.empty();
     SortedTree<StreamGroupKey, GroupInfo> streamGroups = SortedTree.empty();
-    SortedTree<PartitionKey, ControlGroup> partitions = SortedTree.empty();
     SortedTree<String, CompletedRequest> requestIds = SortedTree.empty();
     int requestChanges;
 
     final AccessState access;
+    GroupTable controlGroups;
 
     Tables() {
         access = new AccessState();
+        controlGroups = new GroupTable(List.of());
     }
 
     Tables(Tables from) {
@@ -71,7 +70,7 @@ final class Tables {
         namespaces = from.namespaces;
         streams = from.streams;
         groups = from.groups;
-        controlGroups = from.controlGroups;
+        controlGroups = new GroupTable(from.controlGroups);
         tombstones = from.tombstones;
         requests = from.requests;
         branches = from.branches;
@@ -85,7 +84,6 @@ final class Tables {
         schedules = from.schedules;
         pipelineNames = from.pipelineNames;
         streamGroups = from.streamGroups;
-        partitions = from.partitions;
         requestIds = from.requestIds;
         requestChanges = from.requestChanges;
     }
@@ -97,10 +95,7 @@ final class Tables {
             case StateEntry.LevelEntry(int value) -> level = value;
             case StateEntry.NodeEntry(NodeInfo node) -> nodes = nodes.upsert(node.id(), node);
             case StateEntry.ObjectEntry(SchemaObject object) -> put(object);
-            case StateEntry.ControlGroupEntry(ControlGroup group) -> {
-                controlGroups = controlGroups.upsert(group.id(), group);
-                partitions = partitions.upsert(PartitionKey.of(group), group);
-            }
+            case StateEntry.ControlGroupEntry(ControlGroup group) -> controlGroups.put(group);
             case StateEntry.TombstoneEntry(Tombstone dead) ->
                     tombstones = tombstones.upsert(dead.id(), dead);
             case StateEntry.RequestEntry(CompletedRequest done) -> {
@@ -129,10 +124,7 @@ final class Tables {
                             "the feature level cannot be removed: " + entered);
             case StateEntry.NodeEntry(NodeInfo node) -> nodes = nodes.remove(node.id());
             case StateEntry.ObjectEntry(SchemaObject object) -> remove(object);
-            case StateEntry.ControlGroupEntry(ControlGroup group) -> {
-                controlGroups = controlGroups.remove(group.id());
-                partitions = partitions.remove(PartitionKey.of(group));
-            }
+            case StateEntry.ControlGroupEntry(ControlGroup group) -> controlGroups.remove(group);
             case StateEntry.TombstoneEntry(Tombstone dead) ->
                     tombstones = tombstones.remove(dead.id());
             case StateEntry.RequestEntry(CompletedRequest done) -> {
@@ -199,23 +191,6 @@ final class Tables {
             case IssuerInfo issuer -> access.remove(issuer);
             case LinkInfo link -> links = links.remove(link.name());
             case ScheduleInfo info -> schedules = schedules.remove(info.name());
-        }
-    }
-
-    /** The key of the index that finds a control group by its partition. */
-    record PartitionKey(ControlGroupKind kind, ObjectId stream, int partition)
-            implements Comparable<PartitionKey> {
-        static PartitionKey of(ControlGroup group) {
-            return new PartitionKey(group.kind(), group.stream(), group.partition());
-        }
-
-        @Override
-        public int compareTo(PartitionKey other) {
-            if (kind != other.kind) {
-                return kind.compareTo(other.kind);
-            }
-            int byStream = stream.compareTo(other.stream);
-            return byStream != 0 ? byStream : Integer.compare(partition, other.partition);
         }
     }
 

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,11 @@ class SortedTreeTest {
             assertThat(tree.size()).isEqualTo(model.size());
         }
         for (int i = 0; i < oldTrees.size(); i++) {
+            TreeMap<Integer, String> changed = new TreeMap<>(model);
+            changed.entrySet().removeAll(oldModels.get(i).entrySet());
+            assertThat(tree.valuesNotIn(oldTrees.get(i)))
+                    .as("seed %d", seed)
+                    .isEqualTo(List.copyOf(changed.values()));
             assertThat(oldTrees.get(i).values())
                     .as("seed %d", seed)
                     .containsExactlyElementsOf(oldModels.get(i).values());
@@ -43,6 +50,26 @@ class SortedTreeTest {
         assertThat(tree.valuesFrom(from))
                 .as("seed %d", seed)
                 .containsExactlyElementsOf(model.tailMap(from).values());
+    }
+
+    @Test
+    void aDifferenceVisitsOnlyTheChangedPath() {
+        record Key(int value, AtomicInteger comparisons) implements Comparable<Key> {
+            @Override
+            public int compareTo(Key other) {
+                comparisons.incrementAndGet();
+                return Integer.compare(value, other.value);
+            }
+        }
+        AtomicInteger comparisons = new AtomicInteger();
+        var before =
+                SortedTree.of(
+                        IntStream.range(0, 10_000).boxed().toList(), i -> new Key(i, comparisons));
+        var after = before.upsert(new Key(77, comparisons), -1);
+        comparisons.set(0);
+
+        assertThat(after.valuesNotIn(before)).containsExactly(-1);
+        assertThat(comparisons.get()).isLessThan(300);
     }
 
     @Test
