@@ -122,7 +122,7 @@ public final class HadronNode implements AutoCloseable {
                 .ifPresent(parts::add);
         serve(gate);
         startHousekeeping(storage);
-        sampleGroups(identity, peers, api);
+        sampleGroups(identity, store, peers, api);
         parts.add(http.gateway())
                 .open(
                         new NodeGatewayHost(
@@ -332,8 +332,10 @@ public final class HadronNode implements AutoCloseable {
                         config.storage(), storage.store(), partitions, storage.timer(), metrics));
     }
 
-    private void sampleGroups(NodeIdentity identity, @Nullable NettyPeerNetwork peers, Api api) {
+    private void sampleGroups(
+            NodeIdentity identity, Store store, @Nullable NettyPeerNetwork peers, Api api) {
         metrics.gauge("hadron.build.info", "The version of this node", "version", version, () -> 1);
+        metrics.byStream().source(new StreamSample(partitions, store));
         metrics.pipelines().source(new PipelineSample(partitions));
         metrics.schedules(api::ledSchedules);
         metrics.groupLag(new GroupLagSample(controller::metadata, partitions, api.kafkaGroups()));

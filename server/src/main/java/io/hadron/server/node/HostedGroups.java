@@ -61,7 +61,7 @@ record HostedGroups(
             BrokerMetrics metrics) {
         TrafficMeters traffic =
                 new TrafficMeters(metrics, new TransactionMeters(metrics, partitions));
-        metrics.byStream().source(new StreamSample(partitions, storage.store()));
+
         NodeClock clock =
                 NodeClock.start(
                         config.node().data(),
