@@ -2,21 +2,13 @@ package io.hadron.server.api;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.SystemStreams;
-import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
-import io.hadron.core.model.Dedupe;
-import io.hadron.core.model.NodeInfo;
-import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
-import io.hadron.proto.wire.PartitionInfo;
-import io.hadron.proto.wire.StreamInfo;
-import io.hadron.server.config.HostPort;
-import java.time.Duration;
+import io.hadron.server.api.leaders.LeaderListing;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Answers with the nodes, and with the leaders of streams. */
 final class ClusterAnswers {
@@ -52,14 +44,8 @@ final class ClusterAnswers {
             MetadataView view, MetadataRequest request, Predicate<SchemaObject> listed) {
         MetadataResponse.Builder response =
                 MetadataResponse.newBuilder().setVersion(view.version());
-        for (NodeInfo node : view.nodes()) {
-            HostPort at = HostPort.parse("the address of a node", node.address());
-            response.addNodes(
-                    io.hadron.proto.wire.NodeInfo.newBuilder()
-                            .setId(node.id().toString())
-                            .setHost(at.host())
-                            .setPort(at.port()));
-        }
+        LeaderListing listing = listing(view);
+        response.addAllNodes(listing.nodes());
         if (request.getStreamsCount() == 0) {
             view.streams().stream()
                     .filter(stream ->
@@ -70,59 +56,20 @@ final class ClusterAnswers {
                                     || !view.controlGroupsOf(ControlGroupKind.SCC, stream.id())
                                             .isEmpty())
                     .filter(listed)
-                    .forEach(stream -> response.addStreams(stream(view, stream)));
+                    .forEach(stream -> response.addStreams(listing.stream(stream)));
         }
         for (String name : request.getStreamsList()) {
-            SchemaObject.StreamInfo stream = find(view, name);
+            SchemaObject.StreamInfo stream = listing.find(name);
             if (stream == null) {
                 response.addUnknown(name);
             } else {
-                response.addStreams(stream(view, stream));
+                response.addStreams(listing.stream(stream));
             }
         }
         return response.build();
     }
 
-    private static SchemaObject.@Nullable StreamInfo find(MetadataView view, String name) {
-        try {
-            return view.stream(QualifiedName.parse(name));
-        } catch (IllegalArgumentException e) {
-            return null; // no stream can have an invalid name
-        }
-    }
-
-    private StreamInfo stream(MetadataView view, SchemaObject.StreamInfo stream) {
-        StreamInfo.Builder info =
-                StreamInfo.newBuilder()
-                        .setNamespace(stream.name().namespace().value())
-                        .setName(stream.name().name().value())
-                        .setId(stream.id().value())
-                        .setMaxRecordBytes(
-                                (int)
-                                        Math.min(
-                                                maxRecordBytes,
-                                                stream.spec().maxRecordSize().bytes()));
-        Duration kept = stream.spec().retention().time();
-        info.setRetentionMs(kept == null ? 0 : kept.toMillis());
-        info.setCompacted(stream.spec().retention().compact());
-        Dedupe dedupe = stream.spec().dedupe();
-        info.setOutTable(dedupe != null)
-                .setIntegerIds(dedupe != null && dedupe.ids() == Dedupe.IdKind.INTEGER);
-        for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
-            info.addPartitions(
-                    PartitionInfo.newBuilder()
-                            .setIndex(group.partition())
-                            .setGroup(group.id().value())
-                            .setLeader(leader(view, group))
-                            .setTerm(group.term())
-                            .setRecovering(!group.isEstablished()));
-        }
-        return info.build();
-    }
-
-    /** The leader, or empty if it is down, so that clients do not connect to it. */
-    private static String leader(MetadataView view, ControlGroup group) {
-        NodeInfo node = view.node(group.leader());
-        return node == null || !node.isUp() ? "" : group.leader().toString();
+    LeaderListing listing(MetadataView view) {
+        return new LeaderListing(view, maxRecordBytes);
     }
 }

@@ -6,12 +6,8 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
-import io.hadron.proto.wire.NodeInfo;
-import io.hadron.proto.wire.PartitionInfo;
-import io.hadron.proto.wire.StreamInfo;
 import io.hadron.proto.wire.WatchRequest;
-import java.util.HashMap;
-import java.util.Iterator;
+import io.hadron.server.api.leaders.LeaderNews;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pushes changes of leaders to the clients that watch a stream. Changes that arrive during a push
@@ -30,40 +27,14 @@ final class MetadataWatches {
     /** Watches of clients with more unread bytes end; such a client must open them again. */
     private static final long MAX_PENDING_BYTES = 4 << 20;
 
-    /** One stream, in the state that its watchers know. */
-    private static final class WatchedStream {
-        private final Set<ClientChannel<MetadataResponse, MetadataResponse>> watchers =
-                new LinkedHashSet<>();
-        private final Map<Integer, PartitionInfo> partitions = new HashMap<>();
-        private long streamId;
-        private StreamInfo settings = StreamInfo.getDefaultInstance();
-
-        /** Takes the stream's new state. Returns it with only the partitions that have changed. */
-        private StreamInfo.Builder learn(StreamInfo now) {
-            if (now.getId() != streamId) {
-                streamId = now.getId();
-                partitions.clear();
-            }
-            StreamInfo.Builder news = now.toBuilder().clearPartitions();
-            settings = news.build();
-            for (PartitionInfo partition : now.getPartitionsList()) {
-                if (!partition.equals(partitions.put(partition.getIndex(), partition))) {
-                    news.addPartitions(partition);
-                }
-            }
-            return news;
-        }
-    }
-
     private final ClusterAnswers cluster;
     private final Executor executor;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, WatchedStream> streams = new ConcurrentHashMap<>();
+    private final Map<String, Set<WatchChannel>> streams = new ConcurrentHashMap<>();
     private final AtomicBoolean woken = new AtomicBoolean();
-    private List<NodeInfo> nodes = List.of();
 
-    /** The version of the metadata that all watchers know. */
-    private long toldVersion = -1;
+    /** The metadata that all watchers know. Null without watchers, so that no old state is kept. */
+    private @Nullable MetadataView told;
 
     MetadataWatches(ClusterAnswers cluster, Executor executor) {
         this.cluster = cluster;
@@ -91,14 +62,15 @@ final class MetadataWatches {
         lock.lock();
         try {
             streams.values().stream()
-                    .flatMap(watched -> watched.watchers.stream())
-                    .forEach(watcher ->
-                            watcher.end(
+                    .flatMap(Set::stream)
+                    .forEach(watch ->
+                            watch.watcher.end(
                                     Failures.of(
                                             ErrorCode.UNAVAILABLE,
                                             "this node reaches no majority of the cluster, so it does not know the leaders; ask"
                                                     + " another node")));
             streams.clear();
+            told = null;
         } finally {
             lock.unlock();
         }
@@ -112,7 +84,7 @@ final class MetadataWatches {
             throw new RequestFailure(
                     ErrorCode.TOO_MANY_CHANNELS, "a connection may have " + Channels.MAX);
         }
-        WatchChannel watch = new WatchChannel(request.getStream(), watcher);
+        WatchChannel watch = new WatchChannel(request, watcher);
         if (!channels.add(watcher, watch)) {
             throw new RequestFailure(
                     ErrorCode.INVALID_REQUEST, "channel " + watcher.id() + " is open already");
@@ -153,10 +125,8 @@ final class MetadataWatches {
                 watcher.detach();
                 return;
             }
-            nodes = response.getNodesList();
-            WatchedStream watched = streams.computeIfAbsent(stream, name -> new WatchedStream());
-            watched.learn(response.getStreams(0));
-            watched.watchers.add(watcher);
+            streams.computeIfAbsent(stream, _ -> new LinkedHashSet<>()).add(watch);
+            told = view;
         } finally {
             lock.unlock();
         }
@@ -179,37 +149,34 @@ final class MetadataWatches {
     }
 
     private void tellAll(MetadataView view) {
-        if (view.version() == toldVersion) {
+        MetadataView known = told;
+        if (known == null || view.version() == known.version()) {
             return;
         }
-        toldVersion = view.version();
-        List<NodeInfo> known = nodes;
-        Iterator<Map.Entry<String, WatchedStream>> all = streams.entrySet().iterator();
-        while (all.hasNext()) {
-            Map.Entry<String, WatchedStream> entry = all.next();
-            MetadataResponse response = ask(view, entry.getKey());
-            WatchedStream watched = entry.getValue();
-            nodes = response.getNodesList();
-            if (response.getStreamsCount() == 0) {
-                watched.watchers.forEach(watcher -> {
-                    watcher.push(response, List.of());
-                    watcher.detach();
-                });
-                all.remove();
-                continue;
+        LeaderNews news = new LeaderNews(cluster.listing(known), cluster.listing(view));
+        streams.forEach((stream, watches) -> {
+            MetadataResponse push = news.about(stream);
+            if (push == null) {
+                return;
             }
-            StreamInfo before = watched.settings;
-            StreamInfo.Builder news = watched.learn(response.getStreams(0));
-            if (news.getPartitionsCount() > 0
-                    || !watched.settings.equals(before)
-                    || !nodes.equals(known)) {
-                push(watched, response.toBuilder().setStreams(0, news).build());
+            push(
+                    watches,
+                    push,
+                    watches.stream().allMatch(watch -> watch.omitSameNodes)
+                            ? push
+                            : news.withNodes(push));
+            if (push.getStreamsCount() == 0 || watches.isEmpty()) {
+                watches.forEach(watch -> watch.watcher.detach());
+                streams.remove(stream);
             }
-        }
+        });
+        told = streams.isEmpty() ? null : view;
     }
 
-    private static void push(WatchedStream watched, MetadataResponse news) {
-        watched.watchers.removeIf(watcher -> {
+    private static void push(
+            Set<WatchChannel> watches, MetadataResponse news, MetadataResponse withNodes) {
+        watches.removeIf(watch -> {
+            ClientChannel<MetadataResponse, MetadataResponse> watcher = watch.watcher;
             boolean slow = watcher.pendingBytes() > MAX_PENDING_BYTES;
             if (slow) {
                 watcher.end(
@@ -217,18 +184,19 @@ final class MetadataWatches {
                                 ErrorCode.OVERLOADED,
                                 "the client does not read fast enough on this connection"));
             } else {
-                watcher.push(news, List.of());
+                watcher.push(watch.omitSameNodes ? news : withNodes, List.of());
             }
             return slow;
         });
     }
 
-    private void forget(String stream, ClientChannel<MetadataResponse, MetadataResponse> watcher) {
+    private void forget(WatchChannel watch) {
         lock.lock();
         try {
-            WatchedStream watched = streams.get(stream);
-            if (watched != null && watched.watchers.remove(watcher) && watched.watchers.isEmpty()) {
-                streams.remove(stream);
+            Set<WatchChannel> watches = streams.get(watch.stream);
+            if (watches != null && watches.remove(watch) && watches.isEmpty()) {
+                streams.remove(watch.stream);
+                told = streams.isEmpty() ? null : told;
             }
         } finally {
             lock.unlock();
@@ -238,12 +206,14 @@ final class MetadataWatches {
     /** One client's watch of one stream. */
     private final class WatchChannel implements Channels.Source {
         private final String stream;
+        private final boolean omitSameNodes;
         private final ClientChannel<MetadataResponse, MetadataResponse> watcher;
         private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
 
         private WatchChannel(
-                String stream, ClientChannel<MetadataResponse, MetadataResponse> watcher) {
-            this.stream = stream;
+                WatchRequest request, ClientChannel<MetadataResponse, MetadataResponse> watcher) {
+            this.stream = request.getStream();
+            this.omitSameNodes = request.getOmitSameNodes();
             this.watcher = watcher;
         }
 
@@ -257,7 +227,7 @@ final class MetadataWatches {
             // The opening runs on another thread, and may not have added the watcher yet.
             answered.thenRunAsync(
                     () -> {
-                        forget(stream, watcher);
+                        forget(this);
                         then.run();
                     },
                     executor);

@@ -2,6 +2,7 @@ package io.hadron.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
@@ -21,6 +22,7 @@ import io.hadron.server.api.access.Needs;
 import io.hadron.server.node.StartedNodes;
 import io.hadron.server.session.RecordingFeed;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +31,7 @@ class MetadataWatchesTest {
     private static final String STREAM = "default/orders";
 
     private final MetadataState before = withPartitions(StartedNodes.of(List.of(new NodeId(1))), 1);
-    private final MetadataState after = withPartitions(before, 2);
+    private MetadataState after = withPartitions(before, 2);
     private final MetadataWatches watches =
             new MetadataWatches(
                     new ClusterAnswers(this::read, new FreshMetadata(() -> null), 1_000),
@@ -61,6 +63,45 @@ class MetadataWatchesTest {
         assertThat(pushedPartitions(first)).containsExactly(1);
     }
 
+    @Test
+    void onlyOlderClientsGetAnUnchangedListOfNodes() throws Exception {
+        RecordingFeed<MetadataResponse, MetadataResponse> older = new RecordingFeed<>();
+        RecordingFeed<MetadataResponse, MetadataResponse> newer = new RecordingFeed<>();
+        watch(older);
+        watch(newer, true);
+        readsUntilChange = 0;
+        watches.changed();
+        run(new MetadataCommand.AllocateProducerIds(1));
+        run(
+                new MetadataCommand.NodeStarted(
+                        after.clusterId(), new NodeId(2), "localhost:2", new UUID(7, 7), 1, 0));
+
+        assertThat(older.pushes).extracting(MetadataResponse::getNodesCount).containsExactly(1, 2);
+        assertThat(newer.pushes).extracting(MetadataResponse::getNodesCount).containsExactly(0, 2);
+        assertThat(pushedPartitions(newer)).containsExactly(1);
+    }
+
+    @Test
+    void aLeaderThatGoesAndReturnsWithinItsTermIsNews() throws Exception {
+        RecordingFeed<MetadataResponse, MetadataResponse> feed = new RecordingFeed<>();
+        readsUntilChange = 0;
+        watch(feed, true);
+        run(
+                new MetadataCommand.NodesLost(
+                        List.of(new MetadataCommand.LostNode(new NodeId(1), 1)), List.of()));
+        run(new MetadataCommand.NodeReachable(new NodeId(1), 1));
+
+        assertThat(feed.pushes)
+                .flatExtracting(push -> push.getStreams(0).getPartitionsList())
+                .extracting(PartitionInfo::getLeader)
+                .containsExactly("", "", "1", "1");
+    }
+
+    private void run(MetadataCommand command) {
+        after = MetadataMachine.apply(after, after.version() + 1, command).state();
+        watches.changed();
+    }
+
     private static List<Integer> pushedPartitions(
             RecordingFeed<MetadataResponse, MetadataResponse> feed) {
         return feed.pushes.stream()
@@ -85,8 +126,14 @@ class MetadataWatchesTest {
 
     private void watch(RecordingFeed<MetadataResponse, MetadataResponse> feed)
             throws RequestFailure {
+        watch(feed, false);
+    }
+
+    private void watch(
+            RecordingFeed<MetadataResponse, MetadataResponse> feed, boolean omitSameNodes)
+            throws RequestFailure {
         watches.watch(
-                WatchRequest.newBuilder().setStream(STREAM).build(),
+                WatchRequest.newBuilder().setStream(STREAM).setOmitSameNodes(omitSameNodes).build(),
                 new ClientChannel<>(new Channels(), 1, "TEST", Needs.EVERY_CALLER, feed));
     }
 }

@@ -96,7 +96,8 @@ final class MetadataCache {
 
     /** Learns the nodes' addresses from a response, unless a newer response was already seen. */
     void learnNodes(MetadataResponse response) {
-        if (response.getVersion() < nodesVersion) {
+        // A push leaves out an unchanged list.
+        if (response.getNodesCount() == 0 || response.getVersion() < nodesVersion) {
             return;
         }
         nodesVersion = response.getVersion();

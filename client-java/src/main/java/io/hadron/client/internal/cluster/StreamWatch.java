@@ -115,7 +115,10 @@ final class StreamWatch {
     }
 
     private WatchRequest request() {
-        return WatchRequest.newBuilder().setStream(stream.toString()).build();
+        return WatchRequest.newBuilder()
+                .setStream(stream.toString())
+                .setOmitSameNodes(true)
+                .build();
     }
 
     private void endLife() {

@@ -1,0 +1,81 @@
+package io.hadron.server.api.leaders;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.proto.wire.NodeInfo;
+import io.hadron.proto.wire.PartitionInfo;
+import io.hadron.proto.wire.StreamInfo;
+import io.hadron.server.config.HostPort;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Nodes and streams of one view, as messages for clients.
+ *
+ * @param maxRecordBytes the limit of this node
+ */
+public record LeaderListing(MetadataView view, int maxRecordBytes) {
+    public List<NodeInfo> nodes() {
+        return view.nodes().stream()
+                .map(node -> {
+                    HostPort at = HostPort.parse("the address of a node", node.address());
+                    return NodeInfo.newBuilder()
+                            .setId(node.id().toString())
+                            .setHost(at.host())
+                            .setPort(at.port())
+                            .build();
+                })
+                .toList();
+    }
+
+    public SchemaObject.@Nullable StreamInfo find(String name) {
+        try {
+            return view.stream(QualifiedName.parse(name));
+        } catch (IllegalArgumentException e) {
+            return null; // no stream can have an invalid name
+        }
+    }
+
+    public StreamInfo stream(SchemaObject.StreamInfo stream) {
+        StreamInfo.Builder info = settings(stream);
+        view.controlGroupsOf(ControlGroupKind.SPC, stream.id())
+                .forEach(group -> info.addPartitions(partition(group)));
+        return info.build();
+    }
+
+    StreamInfo.Builder settings(SchemaObject.StreamInfo stream) {
+        StreamInfo.Builder info =
+                StreamInfo.newBuilder()
+                        .setNamespace(stream.name().namespace().value())
+                        .setName(stream.name().name().value())
+                        .setId(stream.id().value())
+                        .setMaxRecordBytes(
+                                (int)
+                                        Math.min(
+                                                maxRecordBytes,
+                                                stream.spec().maxRecordSize().bytes()));
+        Duration kept = stream.spec().retention().time();
+        info.setRetentionMs(kept == null ? 0 : kept.toMillis());
+        info.setCompacted(stream.spec().retention().compact());
+        Dedupe dedupe = stream.spec().dedupe();
+        info.setOutTable(dedupe != null)
+                .setIntegerIds(dedupe != null && dedupe.ids() == Dedupe.IdKind.INTEGER);
+        return info;
+    }
+
+    /** A leader that is down is left out, so that clients do not connect to it. */
+    PartitionInfo partition(ControlGroup group) {
+        return PartitionInfo.newBuilder()
+                .setIndex(group.partition())
+                .setGroup(group.id().value())
+                .setLeader(view.isUp(group.leader()) ? group.leader().toString() : "")
+                .setTerm(group.term())
+                .setRecovering(!group.isEstablished())
+                .build();
+    }
+}
