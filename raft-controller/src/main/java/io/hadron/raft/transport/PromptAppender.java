@@ -39,6 +39,7 @@ final class PromptAppender extends GrpcLogAppender {
     private static final Logger LOG = LoggerFactory.getLogger(PromptAppender.class);
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long ALIVE_MS = 5_000;
+    private static final int MOST_LISTED = 16;
 
     /** Interval for asking a follower whether it has installed the state. */
     private static final long INSTALL_POLL_MS = 20;
@@ -77,7 +78,17 @@ final class PromptAppender extends GrpcLogAppender {
                             + request.getEntriesCount();
             told = Math.max(told, Math.min(request.getLeaderCommit(), shown));
         }
-        return request;
+        return request == null ? null : withoutLongList(request);
+    }
+
+    /**
+     * Ratis lists the commit index of every member in every message, so the leader's traffic grows
+     * with the square of the nodes. Only the leader acts on that list.
+     */
+    static AppendEntriesRequestProto withoutLongList(AppendEntriesRequestProto request) {
+        return request.getCommitInfosCount() <= MOST_LISTED
+                ? request
+                : request.toBuilder().clearCommitInfos().build();
     }
 
     /** Ratis asks for the next call id only for a read. */

@@ -7,7 +7,8 @@ import io.hadron.core.model.NodeId;
  *
  * @param address {@code host:port} of the member's controller
  * @param leader whether the member leads the controller
- * @param lag the number of committed log entries that the member lacks; -1 if unknown
+ * @param lag the number of committed log entries that the member lacks; -1 if unknown. In a large
+ *     cluster, only the leader keeps it up to date
  */
 public record ControllerMember(
         NodeId node, String address, MemberRole role, boolean leader, long lag) {
