@@ -4,7 +4,6 @@ import io.hadron.core.cluster.MetadataCommand.TermChange;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.leadership.LeaderChoice;
 import io.hadron.core.model.NodeId;
-import io.hadron.core.model.NodeInfo;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,21 +17,15 @@ final class CutOffs {
     private Set<TermChange> suspected = Set.of();
 
     /** The changes of leaders that are due now. */
-    List<TermChange> due(MetadataView view, BiPredicate<NodeId, NodeId> connected) {
-        if (allConnected(view, connected)) {
+    List<TermChange> due(
+            MetadataView view, BiPredicate<NodeId, NodeId> connected, List<NodeId> suspects) {
+        if (suspects.isEmpty()) {
             suspected = Set.of();
             return List.of();
         }
-        List<TermChange> now = LeaderChoice.cutOff(view, connected);
+        List<TermChange> now = LeaderChoice.cutOff(view, connected, suspects);
         List<TermChange> due = now.stream().filter(suspected::contains).toList();
         suspected = new HashSet<>(now);
         return due;
-    }
-
-    private static boolean allConnected(MetadataView view, BiPredicate<NodeId, NodeId> connected) {
-        List<NodeId> up = view.nodes().stream().filter(NodeInfo::isUp).map(NodeInfo::id).toList();
-        return up.stream()
-                .allMatch(one ->
-                        up.stream().allMatch(two -> one.equals(two) || connected.test(one, two)));
     }
 }

@@ -31,7 +31,6 @@ final class Failover {
     private final FailureWatch watch;
     private final CutOffs cutOffs = new CutOffs();
     private final AtomicBoolean deposing = new AtomicBoolean();
-    private volatile List<LostNode> lastDepose = List.of();
     private volatile boolean closed;
 
     /**
@@ -67,7 +66,7 @@ final class Failover {
 
     /** This node begins to lead the cluster controller, and acts on the losses that it has seen. */
     void leads() {
-        depose(lastDepose);
+        depose();
     }
 
     /** Ignores all further findings. */
@@ -80,7 +79,8 @@ final class Failover {
         if (closed || !controller.isLeader()) {
             return;
         }
-        List<TermChange> due = cutOffs.due(controller.current(), watch::isConnected);
+        List<TermChange> due =
+                cutOffs.due(controller.current(), watch::isConnected, watch.suspects());
         if (!due.isEmpty()) {
             LOG.warn(
                     "{} leaders reach too few of their followers; other nodes take over",
@@ -96,10 +96,7 @@ final class Failover {
             return;
         }
         switch (effect) {
-            case JudgeEffect.Depose(List<LostNode> nodes) -> {
-                lastDepose = nodes;
-                depose(nodes);
-            }
+            case JudgeEffect.Depose _ -> depose();
             case JudgeEffect.Restore(NodeId node, long session) -> {
                 if (controller.isLeader()) {
                     LOG.info("node {} is back", node);
@@ -119,7 +116,9 @@ final class Failover {
         }
     }
 
-    private void depose(List<LostNode> nodes) {
+    /** The nodes of a rack are found one by one, so each round takes all that are lost by now. */
+    private void depose() {
+        List<LostNode> nodes = watch.lost();
         if (closed
                 || nodes.isEmpty()
                 || !controller.isLeader()
@@ -139,8 +138,8 @@ final class Failover {
                         deposing.set(false);
                         afterDeposing.run();
                     }
-                    if (!lastDepose.equals(nodes)) {
-                        depose(lastDepose); // more nodes were lost meanwhile
+                    if (!nodes.containsAll(watch.lost())) {
+                        depose(); // more nodes were lost meanwhile
                     }
                 });
     }

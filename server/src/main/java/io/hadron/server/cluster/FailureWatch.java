@@ -1,5 +1,6 @@
 package io.hadron.server.cluster;
 
+import io.hadron.core.cluster.MetadataCommand.LostNode;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.failure.FailureJudge;
 import io.hadron.core.cluster.failure.JudgeEffect;
@@ -37,6 +38,8 @@ final class FailureWatch {
 
     /** See {@link #missing}. */
     private volatile List<NodeId> missing = List.of();
+
+    private volatile List<LostNode> lost = List.of();
 
     /**
      * Makes the watch of a node.
@@ -133,8 +136,20 @@ final class FailureWatch {
         return judge.isConnected(reporter, subject);
     }
 
+    /** See {@link FailureJudge#suspects}. On the timer. */
+    List<NodeId> suspects() {
+        return judge.suspects();
+    }
+
+    /** See {@link FailureJudge#lost}. Any thread. */
+    List<LostNode> lost() {
+        return lost;
+    }
+
     private void step(JudgeInput input) {
-        judge.step(input, clockMs.getAsLong()).forEach(effects);
+        List<JudgeEffect> found = judge.step(input, clockMs.getAsLong());
+        lost = judge.lost();
+        found.forEach(effects);
         missing = judge.isAlone() ? judge.outOfReach() : List.of();
         if (!ticking && judge.isRestless()) {
             ticking = true;
