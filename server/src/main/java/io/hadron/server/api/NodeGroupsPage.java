@@ -30,11 +30,11 @@ final class NodeGroupsPage {
         NodeId node = node(view, request.getNode());
         NavigableMap<Long, NodeGroup> all =
                 switch (request.getRole()) {
-                    case "leader" -> those(view, group -> group.leader().equals(node));
-                    case "learner" -> those(view, group -> group.learners().contains(node));
+                    case "leader" -> those(view, node, group -> group.leader().equals(node));
+                    case "learner" -> those(view, node, group -> group.learners().contains(node));
                     case "stopped" -> {
                         Set<Long> ids = stopped.getOrDefault(node, Set.of());
-                        yield those(view, group -> ids.contains(group.id().value()));
+                        yield those(view, node, group -> ids.contains(group.id().value()));
                     }
                     case "only-copy" -> {
                         Set<ControlGroupId> ids =
@@ -42,7 +42,7 @@ final class NodeGroupsPage {
                                         .filter(OnlyCopy::lastLive)
                                         .map(OnlyCopy::group)
                                         .collect(Collectors.toSet());
-                        yield those(view, group -> ids.contains(group.id()));
+                        yield those(view, node, group -> ids.contains(group.id()));
                     }
                     case "survivor" -> survivors(view, node);
                     default ->
@@ -69,9 +69,9 @@ final class NodeGroupsPage {
     }
 
     private static NavigableMap<Long, NodeGroup> those(
-            MetadataView view, Predicate<ControlGroup> wanted) {
+            MetadataView view, NodeId node, Predicate<ControlGroup> wanted) {
         NavigableMap<Long, NodeGroup> found = new TreeMap<>();
-        for (ControlGroup group : view.controlGroups()) {
+        for (ControlGroup group : view.controlGroupsOn(node)) {
             if (wanted.test(group)) {
                 found.put(group.id().value(), wire(view, group).build());
             }

@@ -4,7 +4,6 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerMember;
 import io.hadron.core.cluster.machine.LevelPlan;
 import io.hadron.core.cluster.quorum.OnlyCopies;
-import io.hadron.core.cluster.quorum.OnlyCopies.OnlyCopy;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
@@ -18,12 +17,14 @@ import io.hadron.proto.wire.NodeStatus;
 import io.hadron.proto.wire.StatusResponse;
 import io.hadron.raft.ClusterController;
 import java.lang.management.ManagementFactory;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Answers with the status of the cluster, as this node sees it. */
@@ -65,16 +66,22 @@ final class StatusAnswers {
                         .setGroups(groups)
                         .setFeatureLevel(view.featureLevel())
                         .setPossibleLevel(LevelPlan.of(view).to());
+        Map<NodeId, Roles> roles = roles(view);
         for (NodeInfo info : view.nodes()) {
             int failed = node.cluster().failedCompactions(info.id());
             response.addNodes(
-                    status(view, info, members.get(info.id()), info.id().equals(leader))
+                    status(
+                                    roles.getOrDefault(info.id(), new Roles()),
+                                    info,
+                                    members.get(info.id()),
+                                    info.id().equals(leader))
                             .putAllProperties(node.cluster().isLow(info.id()) ? LOW : Map.of())
                             .putAllProperties(full.contains(info.id()) ? FULL : Map.of())
                             .putAllProperties(
                                     failed == 0
                                             ? Map.of()
                                             : Map.of("failedCompactions", Integer.toString(failed)))
+                            .setReplicas(view.shareOf(info.id()).held())
                             .setStopped(stopped.getOrDefault(info.id(), Set.of()).size()));
         }
         members.values().stream()
@@ -99,21 +106,33 @@ final class StatusAnswers {
         return NodeGroupsPage.of(view, node.cluster().stopped(), request);
     }
 
+    /** Numbers of control groups on one node. */
+    private static final class Roles {
+        int leaders;
+        int learners;
+        int onlyCopies;
+    }
+
+    private static Map<NodeId, Roles> roles(MetadataView view) {
+        Map<NodeId, Roles> all = new HashMap<>();
+        Function<NodeId, Roles> of = id -> all.computeIfAbsent(id, _ -> new Roles());
+        for (ControlGroup group : view.controlGroups()) {
+            of.apply(group.leader()).leaders++;
+            group.learners().forEach(id -> of.apply(id).learners++);
+            for (NodeId id : group.establishedReplicas()) {
+                if (OnlyCopies.isLastLive(group, id, view::isUp)) {
+                    of.apply(id).onlyCopies++;
+                }
+            }
+        }
+        return all;
+    }
+
     private NodeStatus.Builder status(
-            MetadataView view,
+            Roles roles,
             NodeInfo info,
             @Nullable ControllerMember member,
             boolean leadsController) {
-        int replicas = 0;
-        int leaders = 0;
-        int learners = 0;
-        for (ControlGroup group : view.controlGroups()) {
-            replicas += group.isHeldBy(info.id()) ? 1 : 0;
-            leaders += group.leader().equals(info.id()) ? 1 : 0;
-            learners += group.learners().contains(info.id()) ? 1 : 0;
-        }
-        long onlyCopies =
-                OnlyCopies.of(view, info.id()).stream().filter(OnlyCopy::lastLive).count();
         boolean own = info.id().equals(node.self());
         return NodeStatus.newBuilder()
                 .setId(info.id().toString())
@@ -122,10 +141,9 @@ final class StatusAnswers {
                 .setState(info.state().name().toLowerCase(Locale.ROOT))
                 .setMode(info.mode().name().toLowerCase(Locale.ROOT))
                 .setPid(own ? ProcessHandle.current().pid() : pid(info))
-                .setReplicas(replicas)
-                .setLeaders(leaders)
-                .setLearners(learners)
-                .setOnlyCopies((int) onlyCopies)
+                .setLeaders(roles.leaders)
+                .setLearners(roles.learners)
+                .setOnlyCopies(roles.onlyCopies)
                 .setCrc(role(member, leadsController))
                 .setVersion(own ? node.version() : info.versions().build())
                 .setUptimeMs(uptimeMs(info, own))

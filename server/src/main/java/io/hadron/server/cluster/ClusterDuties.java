@@ -35,12 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterDuties implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDuties.class);
-    private static final int LEADER_MOVES = 50;
-
-    /**
-     * A plan looks at all groups, so in a large cluster it may move this fraction of the leaders.
-     */
-    private static final int GROUPS_PER_MOVE = 100;
 
     /** After a change, waits for further ones, to plan once for all of them. */
     private static final long GATHER_MS = 50;
@@ -124,6 +118,7 @@ final class ClusterDuties implements AutoCloseable {
         if (!controller.isLeader()) {
             voters.clear();
             awaited.clear();
+            sync.forget();
             plannedVersion = -1;
             return;
         }
@@ -138,6 +133,7 @@ final class ClusterDuties implements AutoCloseable {
                             .toCompletableFuture();
         }
         if (view.nodes().size() < 2 && controller.members().size() < 2) {
+            sync.forget();
             return;
         }
         try {
@@ -204,9 +200,7 @@ final class ClusterDuties implements AutoCloseable {
         }
         quiet = 0;
         plannedVersion = view.version();
-        int moves = Math.max(LEADER_MOVES, view.controlGroups().size() / GROUPS_PER_MOVE);
-        Rebalancer.Limits usual =
-                new Rebalancer.Limits(Rebalancer.Limits.COPIES, moves, true, true);
+        Rebalancer.Limits usual = Rebalancer.Limits.usual(view);
         Rebalancer.Limits limits =
                 awaited.any(view.nodes(), sync::isThere, nowMs())
                         ? usual.withLeadersAtRest()
@@ -219,7 +213,7 @@ final class ClusterDuties implements AutoCloseable {
             warnOfHeap(view);
         }
         // Backlogs change without the metadata, so this plan leaves them out.
-        if (again && Rebalancer.plan(view, limits).isEmpty()) {
+        if (again && sync.isAtRest(view, limits)) {
             atRest = now;
             return;
         }

@@ -13,6 +13,7 @@ import io.hadron.server.peer.PeerNetwork;
 import io.hadron.server.peer.PeerPlace;
 import io.hadron.server.topic.TopicRouter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ public final class ClusterMember implements AutoCloseable {
     private final IsolationWatch isolation = new IsolationWatch();
     private final NodeCalls calls = new NodeCalls();
     private volatile @Nullable MemberParts parts;
+    private NodeInfo[] nodes = {};
 
     public ClusterMember(
             NodeId self,
@@ -108,7 +110,7 @@ public final class ClusterMember implements AutoCloseable {
         duties.start();
         every(CHECK_MS, failover::findCutOffs);
         every(CHECK_MS, () -> isolation.checked(parts != null && failover.watch().isAlone()));
-        every(REPORT_MS, () -> stopped.tickIfDue(controller.current().controlGroups().size()));
+        every(REPORT_MS, () -> stopped.tickIfDue(controller.current().shareOf(self).held()));
         every(REPORT_MS, sizes::tick);
         every(CHECK_MS, leaders::tick);
         every(COURIER_MS, couriers.outgoing()::tick);
@@ -126,9 +128,18 @@ public final class ClusterMember implements AutoCloseable {
         if (known == null) {
             return;
         }
-        known.network().update(places(view));
-        known.watch().members(view);
+        followNodes(known, view);
         known.duties().wake();
+    }
+
+    /** Most commands leave the nodes alone, and a loss brings one command from each new leader. */
+    private synchronized void followNodes(MemberParts known, MetadataView view) {
+        NodeInfo[] now = view.nodes().toArray(NodeInfo[]::new);
+        if (!Arrays.equals(now, nodes)) {
+            nodes = now;
+            known.network().update(places(view));
+            known.watch().members(view);
+        }
     }
 
     /** This node begins to lead the cluster controller. */

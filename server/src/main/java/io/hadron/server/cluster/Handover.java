@@ -89,7 +89,7 @@ final class Handover {
     private boolean handOverGroups(long deadline) throws InterruptedException {
         MetadataView view = controller.current();
         List<ControlGroup> led =
-                view.controlGroups().stream().filter(g -> g.leader().equals(self)).toList();
+                view.controlGroupsOn(self).stream().filter(g -> g.leader().equals(self)).toList();
         if (led.isEmpty() || System.nanoTime() > deadline) {
             return false;
         }

@@ -51,9 +51,9 @@ final class StoppedGroups {
     }
 
     /**
-     * Calls {@link #tick}, but less often in a large cluster, since a tick looks at every group.
+     * Calls {@link #tick}, but less often on a large node, since a tick looks at every group.
      *
-     * @param groups number of control groups in the cluster
+     * @param groups number of control groups on this node
      */
     synchronized void tickIfDue(int groups) {
         if (++skipped > groups / GROUPS_PER_TICK) {

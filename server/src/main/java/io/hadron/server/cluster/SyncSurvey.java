@@ -3,6 +3,7 @@ package io.hadron.server.cluster;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
+import io.hadron.core.cluster.placement.PlanMemory;
 import io.hadron.core.cluster.placement.Rebalancer;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -45,6 +46,7 @@ final class SyncSurvey {
     private final Predicate<NodeId> connected;
     private final LeaderWatch watch;
     private final ReplicaSizes sizes;
+    private PlanMemory memory = new PlanMemory();
 
     SyncSurvey(
             NodeId self,
@@ -105,9 +107,19 @@ final class SyncSurvey {
                 (group, replica) -> isInSync(found.logs(), group, replica));
     }
 
-    private List<MetadataCommand> plan(
+    private synchronized List<MetadataCommand> plan(
             MetadataView view, Rebalancer.Limits limits, BiPredicate<ControlGroup, NodeId> close) {
-        return Rebalancer.plan(view, limits, new Sync(view, watch, close), sizes.all());
+        return Rebalancer.plan(view, limits, new Sync(view, watch, close), sizes.all(), memory);
+    }
+
+    /** Whether nothing would move, even if all replicas were in sync and had no backlogs. */
+    synchronized boolean isAtRest(MetadataView view, Rebalancer.Limits limits) {
+        return Rebalancer.plan(view, limits, (_, _) -> true, Map.of(), memory).isEmpty();
+    }
+
+    /** Lets go of the metadata of the last plan. */
+    synchronized void forget() {
+        memory = new PlanMemory();
     }
 
     private static boolean movesLeaders(MetadataView view, List<MetadataCommand> commands) {

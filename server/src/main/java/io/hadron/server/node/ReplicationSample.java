@@ -53,7 +53,7 @@ final class ReplicationSample implements Supplier<ReplicationFigures> {
         long followed = 0;
         long learned = 0;
         long lacking = 0;
-        for (ControlGroup group : view.controlGroups()) {
+        for (ControlGroup group : view.controlGroupsOn(self)) {
             if (group.leader().equals(self)) {
                 led++;
                 lacking += isWhole(group, up) ? 0 : 1;

@@ -61,6 +61,20 @@ public final class Rebalancer {
          */
         public static final int COPIES = 4;
 
+        private static final int LEADER_MOVES = 50;
+
+        /** In a large cluster, a plan may move this fraction of the leaders. */
+        private static final int GROUPS_PER_MOVE = 100;
+
+        /** The limits of the cluster controller's own plans. */
+        public static Limits usual(MetadataView view) {
+            return new Limits(
+                    COPIES,
+                    Math.max(LEADER_MOVES, view.controlGroups().size() / GROUPS_PER_MOVE),
+                    true,
+                    true);
+        }
+
         /** The same limits, but leaders do not move only to even out their number. */
         public Limits withLeadersAtRest() {
             return new Limits(copies, leaderMoves, false, evenReplicas);

@@ -6,6 +6,7 @@ import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataCommand.TermChange;
 import io.hadron.core.cluster.failure.JudgeEffect;
 import io.hadron.core.cluster.leadership.LeaderChoice;
+import io.hadron.core.cluster.placement.PlanMemory;
 import io.hadron.core.cluster.placement.Rebalancer;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -24,6 +25,7 @@ import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,6 +47,7 @@ public final class Steward {
     private final Dice dice;
     private final PlantedBug bug;
     private final Seat seat;
+    private final PlanMemory plans = new PlanMemory();
     private final boolean balances;
     private final Rebalancer.Limits limits;
     private final List<Change> changes = new ArrayList<>();
@@ -138,7 +141,8 @@ public final class Steward {
     }
 
     private List<MetadataCommand> plan() {
-        return Rebalancer.plan(controller().state(), limits, seat.inSync(controller().state()));
+        return Rebalancer.plan(
+                controller().state(), limits, seat.inSync(controller().state()), Map.of(), plans);
     }
 
     /**
