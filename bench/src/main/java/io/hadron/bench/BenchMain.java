@@ -10,6 +10,7 @@ import io.hadron.bench.compare.WorkersCommand;
 import io.hadron.bench.feature.IdsCommand;
 import io.hadron.bench.feature.KeysCommand;
 import io.hadron.bench.feature.PipelineCommand;
+import io.hadron.bench.scale.ScaleCommand;
 import io.hadron.client.HadronException;
 import java.util.Locale;
 import picocli.CommandLine;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Command;
             CompactionCommand.class,
             CopiesCommand.class,
             WorkersCommand.class,
+            ScaleCommand.class,
             JmhCommand.class,
             LoadProcessCommand.class,
         })

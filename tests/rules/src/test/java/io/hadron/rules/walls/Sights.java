@@ -95,7 +95,10 @@ final class Sights {
                                             "launch",
                                             "plugin",
                                             "proto",
+                                            "raft.codec",
+                                            "raft.machine",
                                             "server.api.access",
+                                            "server.api.leaders",
                                             "storage")),
                             // Nodes are processes to it: it calls the server only for keys.
                             Map.entry(
