@@ -13,12 +13,14 @@ import java.util.Map;
 /** Measures the direct memory of a {@link SmallSender}. */
 public final class ClientMemory {
     private static final long LIMIT_SECONDS = 180;
-    private static final String STREAM =
+    static final String STREAM = "small";
+    private static final String DOCUMENT =
             """
             kind: Stream
-            metadata: {name: small}
+            metadata: {name: %s}
             spec: {partitions: 6, replicas: 1}
-            """;
+            """
+                    .formatted(STREAM);
 
     private ClientMemory() {}
 
@@ -26,19 +28,19 @@ public final class ClientMemory {
     public static double directBytes(Path script, Path dir) {
         try (Broker broker = new HadronLauncher(script, "", 1).start(dir, true)) {
             createStream(broker.url());
-            return directBytes(broker.url(), Map.of(), dir);
+            return runSender(dir, broker.url(), STREAM);
         }
     }
 
     static void createStream(String url) {
         try (HadronClient client = HadronClient.connect(url)) {
-            client.admin().apply(ChangeSet.of("small.yaml", STREAM));
+            client.admin().apply(ChangeSet.of("small.yaml", DOCUMENT));
         }
     }
 
-    static long directBytes(String url, Map<String, String> variables, Path dir) {
-        List<String> command = Jvm.command(Jvm.frugalFlags(), SmallSender.class, url, "small");
-        try (Child sender = Child.start(command, variables, dir.resolve("sender.log"))) {
+    static long runSender(Path dir, String... arguments) {
+        List<String> command = Jvm.command(Jvm.frugalFlags(), SmallSender.class, arguments);
+        try (Child sender = Child.start(command, Map.of(), dir.resolve("sender.log"))) {
             sender.limit(LIMIT_SECONDS);
             String bytes = sender.line();
             if (bytes == null) {

@@ -33,8 +33,10 @@ class ClientMemoryTest {
         try (HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
             String address = "127.0.0.1:" + node.port();
             ClientMemory.createStream("hadron://" + address);
-            Map<String, String> trust = Map.of("HADRON_CA", certs.authority().toString());
-            assertThat(ClientMemory.directBytes("hadron+tls://" + address, trust, dir))
+            String trust = certs.authority().toString();
+            assertThat(
+                            ClientMemory.runSender(
+                                    dir, "hadron+tls://" + address, ClientMemory.STREAM, trust))
                     .isBetween(1L, 256L << 10);
         }
     }
