@@ -7,6 +7,7 @@ import io.hadron.bench.compare.CopiesCommand;
 import io.hadron.bench.compare.HttpCommand;
 import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.compare.WorkersCommand;
+import io.hadron.bench.cost.CostCommand;
 import io.hadron.bench.feature.IdsCommand;
 import io.hadron.bench.feature.KeysCommand;
 import io.hadron.bench.feature.PipelineCommand;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Command;
             PipelineCommand.class,
             TopicsCommand.class,
             CompareCommand.class,
+            CostCommand.class,
             AccessCommand.class,
             HttpCommand.class,
             CompactionCommand.class,

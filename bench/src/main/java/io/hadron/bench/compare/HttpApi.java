@@ -15,31 +15,33 @@ import java.nio.charset.StandardCharsets;
  * The API of a node on this machine. The JDK's clients would be measured along: one probes a kept
  * connection for a millisecond before each POST, and the other passes each request between threads.
  */
-record HttpApi(int port) {
+public record HttpApi(int port) {
     Connection connect() throws IOException {
         return new Connection(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
     /** Sends one request at a time. Any status but 200 throws. */
-    static final class Connection implements AutoCloseable {
+    public static final class Connection implements AutoCloseable {
+        private static final int ONE_WRITE_BYTES = 128 << 10;
         private static final String LENGTH = "content-length: ";
 
         private final Socket socket;
         private final InputStream in;
         private final OutputStream out;
 
-        private Connection(Socket socket) throws IOException {
+        public Connection(Socket socket) throws IOException {
             socket.setTcpNoDelay(true);
             this.socket = socket;
             this.in = new BufferedInputStream(socket.getInputStream());
-            this.out = new BufferedOutputStream(socket.getOutputStream());
+            this.out = new BufferedOutputStream(socket.getOutputStream(), ONE_WRITE_BYTES);
         }
 
         void call(String method, String path) {
             call(method, path, "text/plain", new byte[0]);
         }
 
-        void call(String method, String path, String type, byte[] body) {
+        /** Returns the body of the answer, or nothing if that comes in chunks. */
+        public byte[] call(String method, String path, String type, byte[] body) {
             String head =
                     "%s /api/v1%s HTTP/1.1\r\nHost: localhost\r\nContent-Type: %s\r\nContent-Length: %s\r\n\r\n"
                             .formatted(method, path, type, body.length);
@@ -57,6 +59,7 @@ record HttpApi(int port) {
                                     + " "
                                     + new String(answer, StandardCharsets.UTF_8));
                 }
+                return answer;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -98,6 +98,7 @@ final class Sights {
                                             "raft.codec",
                                             "raft.machine",
                                             "server.api.access",
+                                            "server.certs",
                                             "server.api.leaders",
                                             "storage")),
                             // Nodes are processes to it: it calls the server only for keys.
@@ -146,6 +147,7 @@ final class Sights {
                                             "io.hadron.kafka..",
                                             "io.hadron.kafkaplugin",
                                             "io.hadron.cli.demo.kafka",
+                                            "io.hadron.bench.cost.work",
                                             "io.hadron.bench.kafka",
                                             "io.hadron.harness..")),
                             Map.entry("com.nimbusds..", List.of("io.hadron.server.oidc")),

@@ -1,0 +1,127 @@
+package io.hadron.bench.cost;
+
+import io.hadron.bench.compare.HadronLauncher;
+import io.hadron.bench.output.FormOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The command {@code hadron bench cost}. */
+@Command(
+        name = "cost",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Counts syncs, system calls, wakes, copies, allocated bytes and instructions for a unit of work, each beside its floor.",
+            "Starts its own nodes, and sums up their work. Needs Linux. All rows take about five minutes."
+        })
+public final class CostCommand implements Callable<Integer> {
+    private static final String WORDS =
+            "a unit (record, handled, transaction, stage, batch, idle), a path (native, kafka, http), plain or tls, or several of these as in batch-kafka-tls";
+    private static final int MOST_SECONDS = 20;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "FILTER",
+            description = "Only the rows that match a filter: " + WORDS + ".")
+    List<String> only = new ArrayList<>();
+
+    @Option(names = "--nodes", description = "1 or 3 (${DEFAULT-VALUE}).")
+    int nodes = 3;
+
+    @Option(
+            names = "--seconds",
+            description =
+                    "Measured seconds of a row, 3 to " + MOST_SECONDS + " (${DEFAULT-VALUE}).")
+    int seconds = 3;
+
+    @Option(
+            names = "--dir",
+            description = "Directory for the nodes' temporary data; by default the system's.")
+    @Nullable Path dir;
+
+    @Option(
+            names = "--check",
+            description =
+                    "Run the short form. Exit with 1 if syncs or allocated bytes are a fifth above bench/cost-baseline.json.")
+    boolean check;
+
+    @Option(
+            names = "--rewrite",
+            description = "Measure the rows of the short form, and write that baseline anew.")
+    boolean rewrite;
+
+    @Mixin FormOption output = new FormOption();
+    @Spec CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Path parent = dir == null ? Path.of(System.getProperty("java.io.tmpdir")) : dir;
+        require(nodes == 1 || nodes == 3, "--nodes must be 1 or 3");
+        require(seconds >= 3 && seconds <= MOST_SECONDS, "--seconds must be 3 to " + MOST_SECONDS);
+        require(
+                Files.isDirectory(parent) && Files.isWritable(parent),
+                "--dir must be a writable directory, and " + parent + " is not");
+        require(!(check && rewrite), "give either --check or --rewrite");
+        for (String option : List.of("--only", "--nodes", "--seconds")) {
+            require(
+                    !((check || rewrite) && given(option)),
+                    "the short form is fixed: leave out " + option);
+        }
+        List<Case> cases = cases();
+        Path root = HadronLauncher.script().toAbsolutePath().resolveSibling("");
+        ShortForm shortForm = new ShortForm(root, parent, output.text());
+        System.err.println("Starting the nodes. Each count is the sum over all of them.");
+        CostReport report;
+        if (check) {
+            report = shortForm.checked();
+        } else if (rewrite) {
+            report = shortForm.rewrite();
+        } else {
+            report =
+                    CostReport.measure(
+                            new Plan(root, parent, nodes, seconds, false), cases, output.text());
+        }
+        output.json(report);
+        if (report.problems().isEmpty()) {
+            return 0;
+        }
+        report.problems().forEach(System.err::println);
+        System.err.println(
+                "If the change is intended, run ./hadron bench cost --rewrite on a quiet machine.");
+        return 1;
+    }
+
+    private List<Case> cases() {
+        if (!given("--only")) {
+            return Case.all();
+        }
+        require(!only.isEmpty(), "--only needs " + WORDS);
+        try {
+            return Case.matching(only);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(
+                    spec.commandLine(), e.getMessage() + ": --only needs " + WORDS, e);
+        }
+    }
+
+    private boolean given(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), message);
+        }
+    }
+}

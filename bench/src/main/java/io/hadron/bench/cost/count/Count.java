@@ -1,0 +1,37 @@
+package io.hadron.bench.cost.count;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/** A kind of work that is counted. */
+public enum Count {
+    SYNCS("syncs", "syncs"),
+    SYSTEM_CALLS("systemCalls", "system calls"),
+    WAKES("wakes", "wakes"),
+    KERNEL_COPIES("kernelCopies", "kernel copies"),
+    LIBRARY_COPIES("libraryCopies", "library copies"),
+    ALLOCATED("allocatedBytes", "allocated bytes"),
+    INSTRUCTIONS("instructions", "instructions"),
+    PROCESSOR("processorMicros", "processor us");
+
+    private final String field;
+    private final String title;
+
+    Count(String field, String title) {
+        this.field = field;
+        this.title = title;
+    }
+
+    @JsonValue
+    public String field() {
+        return field;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /** Whether the count is taken in bytes, and shown in multiples of the payload. */
+    public boolean isCopies() {
+        return this == KERNEL_COPIES || this == LIBRARY_COPIES;
+    }
+}
