@@ -53,6 +53,21 @@ public final class RecordView {
         return timestamp;
     }
 
+    /** Returns the reader's memory. Callers must not move its position or its limit. */
+    public ByteBuffer memory() {
+        return buffer;
+    }
+
+    /** Returns the index of the key in {@link #memory}. */
+    public int keyAt() {
+        return keyAt;
+    }
+
+    /** Returns the index of the value in {@link #memory}. The value lies behind the key. */
+    public int valueAt() {
+        return valueAt;
+    }
+
     public boolean hasKey() {
         return keyBytes >= 0;
     }

@@ -15,42 +15,41 @@ class ReceivedMessage implements Message {
     private final int leaderEpoch;
     private final long offset;
     private final long timestamp;
-    private final @Nullable ByteBuffer key;
-    private final @Nullable ByteBuffer value;
     private final List<RecordHeader> headers;
+
+    // Indexes, since a buffer for each of key and value would double the size of a message.
+    private final ByteBuffer memory;
+    private final int keyAt;
+    private final int keyBytes;
+    private final int valueAt;
+    private final int valueBytes;
 
     /** The partition of a message. */
     record Source(String stream, int partition) {}
 
     ReceivedMessage(Source source, int leaderEpoch, RecordView record) {
-        this(source, leaderEpoch, record, record.key(), record.value());
+        this(source, leaderEpoch, record, record.memory(), record.keyAt());
     }
 
     private ReceivedMessage(
-            Source source,
-            int leaderEpoch,
-            RecordView record,
-            @Nullable ByteBuffer key,
-            @Nullable ByteBuffer value) {
+            Source source, int leaderEpoch, RecordView record, ByteBuffer memory, int keyAt) {
         this.source = source;
         this.leaderEpoch = leaderEpoch;
         this.offset = record.offset();
         this.timestamp = record.timestamp();
-        this.key = key;
-        this.value = value;
         this.headers = record.headers();
+        this.memory = memory;
+        this.keyAt = keyAt;
+        this.keyBytes = record.keySize();
+        this.valueAt = keyAt + (record.valueAt() - record.keyAt());
+        this.valueBytes = record.valueSize();
     }
 
     /** Returns a message that does not refer to its frame. */
     static ReceivedMessage copyOf(Source source, int leaderEpoch, RecordView record) {
-        byte[] key = copy(record.key());
-        byte[] value = copy(record.value());
-        return new ReceivedMessage(
-                source,
-                leaderEpoch,
-                record,
-                key == null ? null : ByteBuffer.wrap(key),
-                value == null ? null : ByteBuffer.wrap(value));
+        byte[] both = new byte[record.valueAt() - record.keyAt() + Math.max(0, record.valueSize())];
+        record.memory().get(record.keyAt(), both);
+        return new ReceivedMessage(source, leaderEpoch, record, ByteBuffer.wrap(both), 0);
     }
 
     @Override
@@ -80,30 +79,30 @@ class ReceivedMessage implements Message {
 
     @Override
     public final @Nullable ByteBuffer keyBuffer() {
-        return key == null ? null : key.duplicate();
+        return keyBytes < 0 ? null : memory.slice(keyAt, keyBytes);
     }
 
     @Override
     public final @Nullable ByteBuffer valueBuffer() {
-        return value == null ? null : value.duplicate();
+        return valueBytes < 0 ? null : memory.slice(valueAt, valueBytes);
     }
 
     @Override
     public final byte @Nullable [] key() {
-        return copy(key);
+        return copy(keyAt, keyBytes);
     }
 
     @Override
     public final byte @Nullable [] value() {
-        return copy(value);
+        return copy(valueAt, valueBytes);
     }
 
-    private static byte @Nullable [] copy(@Nullable ByteBuffer buffer) {
-        if (buffer == null) {
+    private byte @Nullable [] copy(int from, int size) {
+        if (size < 0) {
             return null;
         }
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
+        byte[] bytes = new byte[size];
+        memory.get(from, bytes);
         return bytes;
     }
 
