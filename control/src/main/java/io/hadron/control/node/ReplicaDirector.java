@@ -140,7 +140,7 @@ public final class ReplicaDirector implements ControllerListener {
         designated(state, state.controlGroups());
         state.tombstones().forEach(this::purge);
         List<Tombstone.Purge> left = new ArrayList<>();
-        for (ControlGroup group : state.controlGroups()) {
+        for (ControlGroup group : state.controlGroupsOn(self)) {
             if (group.leaving().contains(self)) {
                 left.add(new Tombstone.Purge(group.stream(), group.id(), self));
             }

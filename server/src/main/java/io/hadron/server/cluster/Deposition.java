@@ -138,10 +138,13 @@ final class Deposition {
         TreeSet<NodeId> gone = new TreeSet<>();
         lost.forEach(node -> gone.add(node.node()));
         Map<NodeId, List<ControlGroupId>> questions = new TreeMap<>();
-        for (ControlGroup group : view.controlGroups()) {
-            if (!gone.contains(group.leader())) {
-                continue;
-            }
+        List<ControlGroup> led =
+                gone.stream()
+                        .flatMap(node ->
+                                view.controlGroupsOn(node).stream()
+                                        .filter(group -> group.leader().equals(node)))
+                        .toList();
+        for (ControlGroup group : led) {
             for (NodeId member : group.replicas()) {
                 boolean there = member.equals(self) || connected.test(member);
                 if (group.counts(member) && !gone.contains(member) && there) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The traffic and the size of each stream on this node. Above a limit, shows only the largest
@@ -40,7 +41,7 @@ public final class PerStreamCollector implements MultiCollector {
     }
 
     private final Map<Long, StreamTotals> totals = new ConcurrentHashMap<>();
-    private volatile Supplier<List<HeldStream>> source = List::of;
+    private volatile @Nullable Supplier<List<HeldStream>> source;
 
     /** Sets the source of the streams. Their names must differ. */
     public void source(Supplier<List<HeldStream>> streams) {
@@ -99,8 +100,12 @@ public final class PerStreamCollector implements MultiCollector {
 
     /** Returns the streams of this node, and forgets the totals of all others. */
     private List<HeldStream> held() {
+        Supplier<List<HeldStream>> streams = source;
+        if (streams == null) {
+            return List.of(); // the node is starting, and may have counted traffic already
+        }
         Set<Long> gone = new HashSet<>(totals.keySet());
-        List<HeldStream> all = source.get();
+        List<HeldStream> all = streams.get();
         all.forEach(stream -> gone.remove(stream.id()));
         gone.forEach(totals::remove);
         return all;

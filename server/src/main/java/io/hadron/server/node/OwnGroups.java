@@ -28,7 +28,7 @@ final class OwnGroups {
         this.self = self;
         this.metadata = metadata;
         this.partitions = partitions;
-        metadata.get().controlGroups().forEach(group -> missing.add(group.id()));
+        metadata.get().controlGroupsOn(self).forEach(group -> missing.add(group.id()));
     }
 
     boolean areThere() {
