@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -62,6 +63,9 @@ public final class FakeBroker implements AutoCloseable {
 
     /** Requests that get no answer, unless they are refused. */
     public volatile Predicate<Method> ignore = m -> false;
+
+    /** If set, consumers must confirm a group's first push, and the answers wait for this. */
+    public volatile @Nullable CompletableFuture<Void> confirmation;
 
     public volatile int heartbeatMs = 20_000; // a stalled machine must not end connections
     public volatile int restMs;

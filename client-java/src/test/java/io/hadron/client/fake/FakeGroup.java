@@ -105,6 +105,7 @@ final class FakeGroup {
         long number = ++deliveries;
         Delivery.Builder header =
                 Delivery.newBuilder().setDelivery(number).setTerm(1).setEpoch(epoch);
+        header.setAgain(number == 1);
         addRanges(header, offsets);
         offsets.forEach(offset -> channel.held.put(offset, number));
         List<byte[]> batches = batchesOf(offsets);

@@ -30,6 +30,7 @@ import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.Subscribed;
 import io.hadron.proto.wire.WatchRequest;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Answers the requests of clients. Guarded by its broker's lock. */
@@ -183,7 +184,11 @@ final class FakeRequests {
         session.respond(
                 Method.SUBSCRIBE,
                 id,
-                Subscribed.newBuilder().setTerm(1).setEpoch(group.epoch()).build());
+                Subscribed.newBuilder()
+                        .setTerm(1)
+                        .setEpoch(group.epoch())
+                        .setKnowsTakes(broker.confirmation != null)
+                        .build());
         group.deliver();
     }
 
@@ -202,10 +207,13 @@ final class FakeRequests {
             allWell &= code == 0;
             response.addCodes(code);
         }
-        session.respond(
-                Method.SETTLE,
-                id,
-                allWell ? SettleResponse.getDefaultInstance() : response.build());
+        SettleResponse answer = allWell ? SettleResponse.getDefaultInstance() : response.build();
+        CompletableFuture<Void> confirmation = broker.confirmation;
+        if (confirmation == null) {
+            session.respond(Method.SETTLE, id, answer);
+        } else {
+            confirmation.thenRun(() -> session.respond(Method.SETTLE, id, answer));
+        }
         group.deliver();
     }
 

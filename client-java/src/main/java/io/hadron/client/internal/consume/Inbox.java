@@ -99,12 +99,14 @@ final class Inbox {
         }
     }
 
-    /** Puts back messages that were taken but not passed to the application. */
+    /** Puts back messages that were taken but not passed to the application, before all others. */
     void putBack(List<GroupDelivery> messages) {
         lock.lock();
         try {
             if (ended == null) {
-                pending.addAll(messages);
+                for (int i = messages.size() - 1; i >= 0; i--) {
+                    pending.addFirst(messages.get(i));
+                }
                 wake(messages.size());
             }
         } finally {
@@ -137,9 +139,12 @@ final class Inbox {
         if (ended != null) {
             throw HadronException.of(ended.fault(), ended);
         }
-        GroupDelivery before = pending.pollFirst();
-        if (before != null) {
-            return before;
+        while (!pending.isEmpty()) {
+            GroupDelivery before = pending.removeFirst();
+            if (before.permission() != null || !before.push().isStale()) {
+                return before;
+            }
+            settled(1);
         }
         while (out < maxInFlight) {
             Push push = pushes.peekFirst();

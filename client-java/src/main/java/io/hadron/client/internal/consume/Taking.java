@@ -4,6 +4,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -73,29 +74,29 @@ final class Taking {
             if (!inbox.suspects().comesAlone(first)) {
                 inbox.takeMore(found, max);
             }
-            List<GroupDelivery> given = permitted(found, deadlineNanos);
+            List<GroupDelivery> given = ask(found) ? permitted(found, deadlineNanos) : found;
+            report(given);
             if (!given.isEmpty() || System.nanoTime() - deadlineNanos >= 0) {
                 return given;
             }
         }
     }
 
-    private List<GroupDelivery> permitted(List<GroupDelivery> found, long deadlineNanos)
-            throws InterruptedException {
-        if (!reportOrAsk(found)) {
-            return found;
-        }
+    /** Waits for the group's answers. No message overtakes an unanswered one of its partition. */
+    private List<GroupDelivery> permitted(List<GroupDelivery> found, long deadlineNanos) {
         List<GroupDelivery> given = new ArrayList<>(found.size());
         List<GroupDelivery> later = new ArrayList<>(0);
+        Set<DeliverySession> unanswered = new HashSet<>();
         try {
             for (GroupDelivery each : found) {
-                CompletableFuture<Void> permission = each.permission();
-                switch (permission == null
-                        ? Answer.YES
-                        : await(each, permission, answerDeadline(each, deadlineNanos))) {
+                DeliverySession session = each.push().session();
+                switch (unanswered.contains(session) ? Answer.LATER : answer(each, deadlineNanos)) {
                     case YES -> given.add(each);
                     case NO -> {}
-                    case LATER -> later.add(each);
+                    case LATER -> {
+                        unanswered.add(session);
+                        later.add(each);
+                    }
                 }
             }
         } finally {
@@ -104,28 +105,50 @@ final class Taking {
         return given;
     }
 
+    private static Answer answer(GroupDelivery message, long deadlineNanos) {
+        CompletableFuture<Void> permission = message.permission();
+        if (permission != null) {
+            return await(message, permission, answerDeadline(message, deadlineNanos));
+        }
+        if (message.push().isStale()) {
+            message.push().session().dropped(message.push());
+            return Answer.NO;
+        }
+        return Answer.YES;
+    }
+
     /**
-     * Sends all reports and questions at once, so that they share a request. Returns whether the
-     * group has to answer a question.
+     * Sends all questions at once, so that they share a request. Returns false if there is none.
      */
-    private static boolean reportOrAsk(List<GroupDelivery> found) {
-        Set<DeliverySession> sessions = new LinkedHashSet<>();
+    private static boolean ask(List<GroupDelivery> found) {
         boolean asked = false;
         int next = 0;
         while (next < found.size()) {
-            GroupDelivery first = found.get(next);
-            int count = 1;
-            if (first.askPermission() == null) {
-                count = runLength(found, next);
-                first.push().session().take(first.push(), first.offset(), count);
-                sessions.add(first.push().session());
+            if (found.get(next).askPermission() == null) {
+                next += runLength(found, next);
             } else {
                 asked = true;
+                next++;
+            }
+        }
+        return asked;
+    }
+
+    /** Reports the messages that the group was not asked about. */
+    private static void report(List<GroupDelivery> given) {
+        Set<DeliverySession> sessions = new LinkedHashSet<>();
+        int next = 0;
+        while (next < given.size()) {
+            GroupDelivery first = given.get(next);
+            int count = 1;
+            if (first.permission() == null) {
+                count = runLength(given, next);
+                first.push().session().take(first.push(), first.offset(), count);
+                sessions.add(first.push().session());
             }
             next += count;
         }
         sessions.forEach(DeliverySession::reportTakes);
-        return asked;
     }
 
     /** Counts consecutive messages of one push. One check and one report serve all of them. */
