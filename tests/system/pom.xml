@@ -37,6 +37,11 @@
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
+      <artifactId>hadron-bench</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
       <artifactId>hadron-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
