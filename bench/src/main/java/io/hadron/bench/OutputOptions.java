@@ -32,7 +32,7 @@ final class OutputOptions {
      * Prints a line at each mark and waits for an input line, so that the parent process can take
      * measurements in between.
      */
-    private record Lines(PrintStream out) implements Stopwatch.Marks {
+    record Lines(PrintStream out) implements Stopwatch.Marks {
         @Override
         public void begin() {
             say(Marker.BEGIN);

@@ -51,16 +51,25 @@ public final class KafkaDriver implements LoadDriver {
 
     @Override
     public void createStream() {
-        create(topic(), spec.target().partitions());
+        create(topic(), spec.target().partitions(), spec.target().topicConfig());
     }
 
-    private void create(String name, int partitions) {
+    /** Kafka deletes whole segments, whose default size is 1 GiB. */
+    @Override
+    public void createBoundedStream(int retainedBytes) {
+        Map<String, String> config = new HashMap<>(spec.target().topicConfig());
+        config.put("retention.bytes", Integer.toString(retainedBytes));
+        config.put("segment.bytes", Integer.toString(retainedBytes / 2));
+        config.put("file.delete.delay.ms", "0");
+        create(topic(), spec.target().partitions(), config);
+    }
+
+    private void create(String name, int partitions, Map<String, String> config) {
         if (await(admin.listTopics().names().toCompletionStage()).contains(name)) {
             return;
         }
         NewTopic wanted =
-                new NewTopic(name, partitions, (short) spec.target().replicas())
-                        .configs(spec.target().topicConfig());
+                new NewTopic(name, partitions, (short) spec.target().replicas()).configs(config);
         await(admin.createTopics(List.of(wanted)).all().toCompletionStage());
         awaitLeaders(name, partitions);
     }
@@ -175,7 +184,7 @@ public final class KafkaDriver implements LoadDriver {
                 index,
                 name -> {
                     if (index == 0) {
-                        create(name, clients);
+                        create(name, clients, spec.target().topicConfig());
                     }
                 });
     }
@@ -192,8 +201,7 @@ public final class KafkaDriver implements LoadDriver {
                     socket.getOutputStream().write(request.array());
                     socket.getInputStream().skipNBytes(1);
                     return socket;
-                },
-                ByteBuffer.allocate(0));
+                });
     }
 
     private Map<String, Object> client() {

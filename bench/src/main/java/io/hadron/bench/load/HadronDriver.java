@@ -30,6 +30,15 @@ public final class HadronDriver implements LoadDriver {
 
     @Override
     public void createStream() {
+        create("");
+    }
+
+    @Override
+    public void createBoundedStream(int retainedBytes) {
+        create(", retention: {size: " + retainedBytes + "B}");
+    }
+
+    private void create(String moreSpec) {
         try {
             if (!client.admin().metadata(List.of(spec.target().stream())).isEmpty()) {
                 return;
@@ -41,13 +50,14 @@ public final class HadronDriver implements LoadDriver {
                 """
                 kind: Stream
                 metadata: {namespace: %s, name: %s}
-                spec: {partitions: %d, replicas: %d}
+                spec: {partitions: %d, replicas: %d%s}
                 """
                         .formatted(
                                 namespace(),
                                 name(),
                                 spec.target().partitions(),
-                                spec.target().replicas()));
+                                spec.target().replicas(),
+                                moreSpec));
     }
 
     @Override

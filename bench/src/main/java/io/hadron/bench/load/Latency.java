@@ -11,7 +11,7 @@ public record Latency(
         @JsonProperty("p99.9") double p999,
         @JsonProperty("max") double max) {
     /** Returns the percentiles of a histogram of microseconds. */
-    static Latency of(AbstractHistogram micros) {
+    public static Latency of(AbstractHistogram micros) {
         return new Latency(
                 ms(micros.getValueAtPercentile(50)),
                 ms(micros.getValueAtPercentile(95)),

@@ -7,6 +7,11 @@ public interface LoadDriver extends AutoCloseable {
     /** Creates the stream if it does not exist. */
     void createStream();
 
+    /** Creates a stream whose partitions each keep about this many bytes. */
+    default void createBoundedStream(int retainedBytes) {
+        throw new UnsupportedOperationException("retention is not measured with this broker");
+    }
+
     Sender sender();
 
     /** Joins a consumer group that starts at the first record. */
