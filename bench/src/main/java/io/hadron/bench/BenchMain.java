@@ -11,6 +11,7 @@ import io.hadron.bench.cost.CostCommand;
 import io.hadron.bench.feature.IdsCommand;
 import io.hadron.bench.feature.KeysCommand;
 import io.hadron.bench.feature.PipelineCommand;
+import io.hadron.bench.page.PageCommand;
 import io.hadron.bench.scale.ScaleCommand;
 import io.hadron.client.HadronException;
 import java.util.Locale;
@@ -33,6 +34,8 @@ import picocli.CommandLine.Command;
             TopicsCommand.class,
             CompareCommand.class,
             CostCommand.class,
+            PageCommand.class,
+            SustainCommand.class,
             AccessCommand.class,
             HttpCommand.class,
             CompactionCommand.class,

@@ -21,11 +21,17 @@ public final class Child implements AutoCloseable {
     private static final int LOG_TAIL = 20;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
+    private static volatile boolean exiting;
+
     static {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(
-                                () -> RUNNING.forEach(Process::destroyForcibly), "bench-cleanup"));
+                                () -> {
+                                    exiting = true;
+                                    RUNNING.forEach(Process::destroyForcibly);
+                                },
+                                "bench-cleanup"));
     }
 
     private final Process process;
@@ -35,6 +41,9 @@ public final class Child implements AutoCloseable {
         this.process = process;
         this.log = log;
         RUNNING.add(process);
+        if (exiting) {
+            process.destroyForcibly();
+        }
     }
 
     /**

@@ -36,13 +36,15 @@ public final class KafkaLauncher implements Launcher {
         "-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "--enable-native-access=ALL-UNNAMED"
     };
     private static final int PROBE_MS = 20;
-    private static final int PROBES = 3000;
+    private static final int PROBES = 9000;
 
     private final Path libraries;
 
     private final int nodes;
+    private final List<String> overrides;
 
-    private KafkaLauncher(Path libraries, int nodes) {
+    private KafkaLauncher(Path libraries, int nodes, List<String> overrides) {
+        this.overrides = overrides;
         this.libraries = libraries;
         this.nodes = nodes;
     }
@@ -55,7 +57,12 @@ public final class KafkaLauncher implements Launcher {
      */
     public static KafkaLauncher resolve(Path home, int nodes) {
         return new KafkaLauncher(
-                libraries(home.resolve("bench/kafka-peer"), "Apache Kafka"), nodes);
+                libraries(home.resolve("bench/kafka-peer"), "Apache Kafka"), nodes, List.of());
+    }
+
+    /** Returns a launcher whose brokers get these settings, each as {@code name=value}. */
+    public KafkaLauncher with(String... settings) {
+        return new KafkaLauncher(libraries, nodes, List.of(settings));
     }
 
     /**
@@ -141,6 +148,7 @@ ssl.cipher.suites=TLS_AES_128_GCM_SHA256
         List<String> command = Launcher.java(libraries + "/*", BROKER_JVM);
         command.addAll(1, HEAP);
         command.addAll(List.of("kafka.Kafka", config.toString()));
+        overrides.forEach(setting -> command.addAll(List.of("--override", setting)));
         return Child.start(command, Map.of(), log);
     }
 
@@ -256,7 +264,7 @@ ssl.cipher.suites=TLS_AES_128_GCM_SHA256
     }
 
     /** Runs a command and returns its output. */
-    static String run(List<String> command) {
+    public static String run(List<String> command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
             String output =

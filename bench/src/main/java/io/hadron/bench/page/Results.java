@@ -1,0 +1,91 @@
+package io.hadron.bench.page;
+
+import io.hadron.bench.output.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The results file, and the files that are drawn from it. */
+final class Results {
+    static final String FILE = "results.ndjson";
+
+    private final Path dir;
+    private final @Nullable Path readme;
+    private final List<Round> rounds = new ArrayList<>();
+
+    /**
+     * Reads the results in a directory, if there are any.
+     *
+     * @param readme the file that repeats three figures; null = none
+     */
+    Results(Path dir, @Nullable Path readme) throws IOException {
+        this.dir = dir;
+        this.readme = readme;
+        Path file = dir.resolve(FILE);
+        List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+        for (int i = 0; i < lines.size(); i++) {
+            try {
+                if (!lines.get(i).isBlank()) {
+                    rounds.add(Json.parse(lines.get(i), Round.class));
+                }
+            } catch (UncheckedIOException e) {
+                throw new IOException(
+                        "line "
+                                + (i + 1)
+                                + " of "
+                                + file
+                                + " is not a result; mend or delete the line",
+                        e);
+            }
+        }
+    }
+
+    List<Round> rounds() {
+        return List.copyOf(rounds);
+    }
+
+    Standing of(Subject subject) {
+        return Standing.of(subject, rounds);
+    }
+
+    void add(Round round) throws IOException {
+        rounds.add(round);
+        save();
+    }
+
+    void drop(Collection<Subject> subjects) throws IOException {
+        rounds.removeIf(round -> subjects.contains(round.row()));
+        save();
+    }
+
+    private void save() throws IOException {
+        write(
+                dir.resolve(FILE),
+                rounds.stream()
+                        .map(round -> Json.line(round) + "\n")
+                        .collect(Collectors.joining()));
+        draw();
+    }
+
+    void draw() throws IOException {
+        if (readme != null) {
+            write(readme, Headlines.replace(Files.readString(readme), rounds));
+        }
+        write(dir.resolve("README.md"), new Page(rounds).markdown());
+        write(dir.resolve(Chart.FILE), Chart.svg(rounds));
+    }
+
+    /** Replaces the file in one step, so that a kill or a full disk leaves the earlier results. */
+    private static void write(Path file, String text) throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        Files.writeString(next, text);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}
