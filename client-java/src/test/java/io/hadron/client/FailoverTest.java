@@ -104,15 +104,17 @@ class FailoverTest {
     }
 
     @Test
-    void aLeaderThatIsNotReadyIsSentBatchesOnceInItsTerm() {
+    void aLeaderThatIsNotReadyIsAskedAgainAfterALongWait() {
         Publisher publisher = publisher();
         awaitAll(publish(publisher, 0, 10));
         second.lead(STREAM, 0, "n2", true);
         List<CompletableFuture<Receipt>> early = publish(publisher, 10, 11);
-        await().until(() -> second.produceRequests.get() > 0);
+        await().until(() -> second.produceRequests.get() > 1);
         second.lead(STREAM, 0, "n2", false);
         awaitAll(early);
-        assertThat(second.produceRequests).as("refused, and taken").hasValue(2);
+        assertThat(second.produceRequests)
+                .as("the waits between refusals double")
+                .hasValueBetween(3, 9);
         assertThat(first.values(STREAM, 0)).isEqualTo(numbers(11));
     }
 

@@ -22,6 +22,9 @@ public final class LeaderSeeker {
 
     private static final long LONGEST_WAIT_MS = 200;
 
+    /** About a second of attempts. A power of two. */
+    private static final int PATIENT_LOOKS = 8;
+
     /** The user of the leader. */
     public interface Seeking {
         /** Returns whether the leader is still needed. */
@@ -58,6 +61,8 @@ public final class LeaderSeeker {
     private boolean listening;
     private boolean closed;
     private long unreadyTerm = -1;
+    private long awaitedTerm = -1;
+    private int looksInTerm;
     private @Nullable Route current;
 
     public LeaderSeeker(Lane lane, StreamName stream, int partition, Seeking seeking) {
@@ -156,7 +161,7 @@ public final class LeaderSeeker {
         }
         state = State.LOOKING;
         int mine = ++step;
-        lane.route(stream, partition, term -> early && term != unreadyTerm)
+        lane.route(stream, partition, this::asksUnready)
                 .whenComplete((route, failure) -> {
                     if (mine != step) {
                         return;
@@ -169,6 +174,17 @@ public final class LeaderSeeker {
                         notFound(Calls.errorOf(failure));
                     }
                 });
+    }
+
+    /**
+     * Decides whether to ask a leader that does not serve yet. A node with many terms to recover
+     * begins with those that clients ask for, so a long wait sends requests, at growing intervals.
+     */
+    private boolean asksUnready(long term) {
+        looksInTerm = term == awaitedTerm ? looksInTerm + 1 : 1;
+        awaitedTerm = term;
+        return (early && term != unreadyTerm)
+                || (looksInTerm >= PATIENT_LOOKS && Integer.bitCount(looksInTerm) == 1);
     }
 
     private void notFound(HadronException error) {
