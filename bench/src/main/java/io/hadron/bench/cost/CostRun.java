@@ -51,6 +51,9 @@ public final class CostRun implements AutoCloseable {
         try {
             run = new CostRun(plan, dir);
             run.cluster.start(plan.nodes(), plan.jvmFlags(run.instruments));
+            if (plan.waitsForRest()) {
+                run.cluster.nodes().getFirst().awaitRest();
+            }
             return run;
         } catch (IOException | InterruptedException | RuntimeException e) {
             if (run != null) {
@@ -101,7 +104,7 @@ public final class CostRun implements AutoCloseable {
                     work.next();
                     work.finish();
                 }
-                Meter meter = new Meter(cluster.nodes());
+                Meter meter = new Meter(cluster.nodes(), plan.brief());
                 List<Slice> load = meter.paced(work, subject.rate(), plan.seconds());
                 List<Slice> rest = meter.rest(plan.restSeconds());
                 if (!scene.hasMoved()) {
@@ -114,7 +117,7 @@ public final class CostRun implements AutoCloseable {
     }
 
     private CostRow idle(Case subject) throws Exception {
-        Meter meter = new Meter(cluster.nodes());
+        Meter meter = new Meter(cluster.nodes(), false);
         List<Slice> load;
         try (IdleConnections connections =
                 IdleClients.open(cluster, subject.protocol(), subject.tls(), CONNECTIONS)) {

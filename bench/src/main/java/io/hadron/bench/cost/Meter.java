@@ -17,10 +17,18 @@ final class Meter {
     private static final int SETTLE_MS = 300;
 
     private final List<CountedNode> nodes;
+    private final boolean catchesUp;
     private int units;
     private int late;
 
-    Meter(List<CountedNode> nodes) {
+    /**
+     * Creates a meter.
+     *
+     * @param catchesUp whether late units follow in a burst, and share work. A busy machine then
+     *     lowers the counts. Otherwise its delays can give a deferred write its own sync
+     */
+    Meter(List<CountedNode> nodes, boolean catchesUp) {
+        this.catchesUp = catchesUp;
         this.nodes = nodes;
     }
 
@@ -39,10 +47,10 @@ final class Meter {
         return slices;
     }
 
-    /** Never catches up after a delay: units in a burst would share their work. */
     private void cause(Work work, int rate, int count) throws Exception {
+        Pace schedule = Pace.of(rate, System.nanoTime());
         for (int i = 0; i < count; i++) {
-            Pace pace = Pace.of(rate, System.nanoTime());
+            Pace pace = Pace.of(rate, catchesUp ? schedule.await(i) : System.nanoTime());
             work.next();
             long due = pace.await(1);
             units++;

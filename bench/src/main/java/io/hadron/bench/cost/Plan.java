@@ -27,6 +27,11 @@ record Plan(Path root, Path parent, int nodes, int seconds, boolean brief) {
         return new Plan(root, parent, 1, seconds, brief);
     }
 
+    /** The check has no time for this, and repeats disturbed rows instead. */
+    boolean waitsForRest() {
+        return seconds > 1;
+    }
+
     int restSeconds() {
         return Math.max(1, seconds / 2);
     }

@@ -136,7 +136,10 @@ class CostRowsTest {
             })
     void badOptionsAreRefused(String arguments, String message) {
         StringWriter errors = new StringWriter();
-        CommandLine command = new CommandLine(new CostCommand()).setErr(new PrintWriter(errors));
+        CommandLine command =
+                new CommandLine(new CostCommand())
+                        .setCaseInsensitiveEnumValuesAllowed(true)
+                        .setErr(new PrintWriter(errors));
 
         assertThat(command.execute(arguments.split(" "))).isEqualTo(2);
         assertThat(errors.toString().lines().findFirst().orElseThrow()).contains(message);

@@ -14,7 +14,7 @@ final class Background {
                             "|",
                             "C1 |G1 |GC |VM |Service|Monitor|heap-probe",
                             "crc-|grpc-|n\\d+[-@]|timer\\d|null-request|JvmPause",
-                            "rocksdb|scrub|rehearsal|shard-watch"));
+                            "rocksdb|clock-file|scrub|rehearsal|shard-watch"));
 
     private Background() {}
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** The process of a node, with its counters. */
 public final class CountedNode implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration REST = Duration.ofMillis(500);
 
     private final Instruments instruments;
     private final LibraryCalls calls;
@@ -60,6 +61,29 @@ public final class CountedNode implements AutoCloseable {
                 calls.ignore(Integer.parseInt(file.getFileName().toString()));
             }
         }
+    }
+
+    /**
+     * Waits until the node stops writing: new nodes practise commands of the cluster controller.
+     */
+    public void awaitRest() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long before;
+        do {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("a node without clients keeps syncing:\n" + process.log());
+            }
+            before = allSyncs();
+            Thread.sleep(REST);
+        } while (allSyncs() != before);
+    }
+
+    private long allSyncs() throws IOException {
+        long sum = 0;
+        for (Path task : list("task")) {
+            sum += calls.syncs(Integer.parseInt(task.getFileName().toString()));
+        }
+        return sum;
     }
 
     /** Returns the counts so far. Only the difference of two readings has a meaning. */

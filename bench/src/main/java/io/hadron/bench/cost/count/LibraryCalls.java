@@ -71,6 +71,10 @@ final class LibraryCalls implements AutoCloseable {
         table.write(buffer(Long.BYTES).putLong(0, descriptor), Long.BYTES);
     }
 
+    long syncs(int thread) throws IOException {
+        return slot(thread).getLong();
+    }
+
     void read(int thread, Map<Count, Long> into) throws IOException {
         ByteBuffer slot = slot(thread);
         COUNTS.forEach(count -> into.put(count, slot.getLong()));

@@ -9,34 +9,19 @@ import io.hadron.server.certs.CertificateFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The measured nodes. Each of their ports serves TLS beside plain connections. */
 public final class Cluster implements AutoCloseable {
     static final String HOST = "127.0.0.1";
-
-    // With several shards or event loops, chance would decide which work meets on one thread.
-    private static final String CONFIG =
-            """
-            node: {id: %s}
-            listen: {port: %s}
-            kafka: {enabled: true, port: %s, initialRebalanceDelay: 0s}
-            admin: {port: %s, maxConnections: 10000}
-            controller: {port: %s, timeout: 60s}
-            peer: {port: %s, timeout: 30s}
-            cluster: {secret: %s}
-            shards: {count: 1}
-            network: {ioThreads: 1}
-            storage: {reserve: 1MiB, scrubRate: 0}
-            """;
 
     record Member(String id, int port, int kafkaPort, int httpPort, CountedNode node) {}
 
     private final Path dir;
     private final Instruments instruments;
     private final CertificateFolder certificates;
-    private final List<Member> members = new ArrayList<>();
+    private final List<Member> members = new CopyOnWriteArrayList<>();
     private int streams;
 
     public Cluster(Path dir, Instruments instruments) {
@@ -60,15 +45,21 @@ public final class Cluster implements AutoCloseable {
         int port = LocalPorts.free();
         int kafka = LocalPorts.free();
         int http = LocalPorts.free();
+        // With several shards or event loops, chance would decide which work meets on one thread.
         String text =
-                CONFIG.formatted(
-                        id,
-                        port,
-                        kafka,
-                        http,
-                        LocalPorts.free(),
-                        LocalPorts.free(),
-                        "secret-of-the-counted-nodes");
+                """
+                node: {id: %s}
+                listen: {port: %s}
+                kafka: {enabled: true, port: %s, initialRebalanceDelay: 0s}
+                admin: {port: %s, maxConnections: 10000}
+                controller: {port: %s, timeout: 60s}
+                peer: {port: %s, timeout: 30s}
+                cluster: {secret: secret-of-the-counted-nodes}
+                shards: {count: 1}
+                network: {ioThreads: 1, handshakeTimeout: 60s}
+                storage: {reserve: 1MiB, scrubRate: 0}
+                """
+                        .formatted(id, port, kafka, http, LocalPorts.free(), LocalPorts.free());
         Path config = Files.writeString(dir.resolve(id + ".yaml"), text);
         NodeCommand command =
                 NodeCommand.java(jvmFlags, Jvm.ownClasses())

@@ -4,6 +4,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.TlsOptions;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ record Door(Cluster.Member member, Path authority, @Nullable SSLSocketFactory tl
     }
 
     Socket connect(int port) throws IOException {
-        Socket socket = new Socket(Cluster.HOST, port);
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) Work.PATIENCE.toMillis());
         return secure(socket);

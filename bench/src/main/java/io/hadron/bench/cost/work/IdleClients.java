@@ -5,6 +5,7 @@ import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.load.HadronGreeting;
 import io.hadron.bench.load.IdleConnections;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -53,6 +54,7 @@ public final class IdleClients {
     }
 
     private static IdleConnections.Script silent(int port, IdleConnections.Greeting greeting) {
-        return new IdleConnections.Script(new InetSocketAddress(Cluster.HOST, port), greeting);
+        return new IdleConnections.Script(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), greeting);
     }
 }

@@ -2,7 +2,6 @@ package io.hadron.bench.cost.work;
 
 import io.hadron.bench.compare.Pause;
 import io.hadron.client.HadronClient;
-import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.StreamMetadata.PartitionMetadata;
 import java.util.ArrayDeque;
@@ -53,8 +52,7 @@ public final class Scene {
             PartitionMetadata partition = partition();
             for (Cluster.Member member : cluster.members()) {
                 if (partition.address().endsWith(":" + member.port())) {
-                    // This request waits until the leader serves.
-                    admin.admin().offsets(name, StartAt.first());
+
                     placed = partition;
                     return member;
                 }
