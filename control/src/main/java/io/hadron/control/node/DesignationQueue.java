@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +42,6 @@ final class DesignationQueue {
         private @Nullable Told consumers;
     }
 
-    private record Question(NodeId from, FenceRequest request) {}
-
     private final Shard shard;
     private final Partitions partitions;
     private final ReplicaLifecycle replicas;
@@ -58,7 +57,10 @@ final class DesignationQueue {
 
     private static final class Waiting {
         private final Map<Long, Pair> byGroup = new HashMap<>();
-        private final SequencedMap<Long, Question> asked = new LinkedHashMap<>();
+
+        /** By leader: each asks for its logs in use first, but they connect at different times. */
+        private final Map<NodeId, SequencedMap<Long, FenceRequest>> asked = new TreeMap<>();
+
         private final SequencedSet<Long> led = new LinkedHashSet<>();
         private final SequencedSet<Long> followed = new LinkedHashSet<>();
     }
@@ -180,7 +182,7 @@ final class DesignationQueue {
                 && message instanceof FenceRequest request
                 && partitions.log(group) == null
                 && all.byGroup.containsKey(group)) {
-            all.asked.put(group, new Question(from, request));
+            all.asked.computeIfAbsent(from, _ -> new LinkedHashMap<>()).put(group, request);
             return;
         }
         advance(group);
@@ -210,12 +212,15 @@ final class DesignationQueue {
         all.byGroup.remove(told.id());
         all.led.remove(told.partition());
         all.followed.remove(told.partition());
-        Question question = all.asked.remove(told.id());
+
         replicas.designate(told);
         ReplicaLog log = partitions.log(told.id());
-        if (log != null && question != null) {
-            log.received(question.from(), question.request(), PeerPayload.Records.NONE);
-        }
+        all.asked.forEach((leader, questions) -> {
+            FenceRequest question = questions.remove(told.id());
+            if (log != null && question != null) {
+                log.received(leader, question, PeerPayload.Records.NONE);
+            }
+        });
         if (log != null && leads(told) && GroupPair.canBeHeld(told.group(), this::reaches)) {
             window.add(log, shard.nanoTime());
         }
@@ -231,7 +236,13 @@ final class DesignationQueue {
             return;
         }
         int left = pace.slice();
-        left -= advance(all.asked.sequencedKeySet(), left);
+        all.asked.values().removeIf(Map::isEmpty);
+        for (SequencedMap<Long, FenceRequest> questions : all.asked.values()) {
+            left -=
+                    advance(
+                            questions.sequencedKeySet(),
+                            Math.ceilDiv(pace.slice(), all.asked.size()));
+        }
         left -= advance(all.led, Math.min(left, window.room(shard.nanoTime())));
         left -= advance(all.followed, left);
         if (all.byGroup.isEmpty()) {

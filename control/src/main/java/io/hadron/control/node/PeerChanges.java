@@ -49,15 +49,11 @@ final class PeerChanges {
             }
         }
         Round round = new Round(up, idle.iterator());
-        rounds.put(peer, round);
-        goOn(peer, round);
-    }
-
-    private void goOn(NodeId peer, Round round) {
-        if (round.logs().hasNext()) {
-            pace.later(shard, () -> slice(peer, round));
-        } else {
-            rounds.remove(peer);
+        rounds.remove(peer);
+        if (!idle.isEmpty()) {
+            rounds.put(peer, round);
+            // The logs in use get a head start, which grows with the flood of messages behind them.
+            shard.schedule(idle.size() / pace.slice() * pace.pauseMs(), () -> slice(peer, round));
         }
     }
 
@@ -66,7 +62,11 @@ final class PeerChanges {
             for (int i = 0; i < pace.slice() && round.logs().hasNext(); i++) {
                 round.logs().next().peer(peer, round.up());
             }
-            goOn(peer, round);
+            if (round.logs().hasNext()) {
+                pace.later(shard, () -> slice(peer, round));
+            } else {
+                rounds.remove(peer);
+            }
         }
     }
 }

@@ -116,6 +116,21 @@ class InUseFirstTest {
     }
 
     @Test
+    void theQuestionsOfOneLeaderDoNotHoldUpThoseOfAnother() throws Exception {
+        for (int index = 0; index < LAST; index++) {
+            director.received(
+                    OTHER, id(index), new PeerMessage.FenceRequest(data(index).term(), 1), null);
+        }
+        director.received(
+                new NodeId(3),
+                id(LAST),
+                new PeerMessage.FenceRequest(data(LAST).term() + 1, 1),
+                null);
+        slices(1);
+        assertThat(open()).containsExactly(0, LAST);
+    }
+
+    @Test
     void aReplicaOpensInItsNewestTerm() throws Exception {
         long old = data(LAST).term();
         director.received(OTHER, id(LAST), new PeerMessage.FenceRequest(old, 1), null);
@@ -162,7 +177,7 @@ class InUseFirstTest {
         director.peerChanged(OTHER, true);
         shard.pass(0);
         assertThat(groupsThatSent(PeerMessage.FenceRequest.class)).containsExactly(id(LAST));
-        slices(2 * PARTITIONS);
+        slices(4 * PARTITIONS);
         assertThat(sent).contains(new Sent(id(0), new PeerMessage.FenceRequest(data(0).term(), 2)));
     }
 
