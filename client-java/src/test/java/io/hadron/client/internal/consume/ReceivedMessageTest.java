@@ -9,7 +9,6 @@ import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.batch.RecordView;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +27,7 @@ class ReceivedMessageTest {
                     check(new ReceivedMessage(SOURCE, 1, record), key, value);
 
                     Message copy = ReceivedMessage.copyOf(SOURCE, 1, record);
-                    Arrays.fill(frame.array(), (byte) 0);
+                    frame.put(0, new byte[frame.limit()]);
                     check(copy, key, value);
                 }
             }
