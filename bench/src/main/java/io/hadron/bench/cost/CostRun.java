@@ -23,7 +23,7 @@ import java.util.Map;
 /** Starts nodes, and measures rows on them. */
 public final class CostRun implements AutoCloseable {
     private static final int ATTEMPTS = 3;
-    private static final int CONNECTIONS = 500;
+    private static final int CONNECTIONS = 1_000;
 
     /** A resting native connection gets a frame at this interval, and answers one in each cycle. */
     private static final Duration BEAT = Duration.ofMillis(12_500);
