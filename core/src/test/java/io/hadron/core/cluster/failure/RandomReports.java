@@ -2,6 +2,7 @@ package io.hadron.core.cluster.failure;
 
 import io.hadron.core.machine.Digest;
 import io.hadron.core.model.NodeId;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -18,11 +19,11 @@ final class RandomReports {
         for (int step = 0; step < 1_500; step++) {
             NodeId one = new NodeId(1 + random.nextInt(nodes));
             NodeId other = new NodeId(1 + random.nextInt(nodes));
-            long session = 2 + step / 300;
+            long session = 2L + step / 300;
             boolean failing = (other.value() + step / 100) % 3 == 0;
             JudgeInput.Link link =
-                    JudgeInput.Link.values()[
-                            failing == (random.nextInt(8) > 0) ? 1 + random.nextInt(2) : 0];
+                    List.of(JudgeInput.Link.values())
+                            .get(failing == (random.nextInt(8) > 0) ? 1 + random.nextInt(2) : 0);
             JudgeInput input =
                     switch (random.nextInt(25)) {
                         case 0 -> members(random, nodes, session);

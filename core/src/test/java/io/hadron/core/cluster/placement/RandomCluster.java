@@ -94,7 +94,7 @@ final class RandomCluster {
                     view.nodes().stream()
                             .filter(one -> !one.isUp())
                             .forEach(one -> rig.start(one.id(), 0));
-            case 6 -> rig.mode(node, NodeMode.values()[salt % 3]);
+            case 6 -> rig.mode(node, List.of(NodeMode.values()).get(salt % 3));
             case 7 -> run(new MetadataCommand.RemoveNode(node, salt % 2 == 0, "", 0));
             case 8 -> run(Wishes.delete("", "Stream/default/" + stream));
             case 9, 10 -> run(Wishes.apply("", Wishes.group("g" + salt, stream)));
