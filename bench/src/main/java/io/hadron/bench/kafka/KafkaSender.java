@@ -46,7 +46,11 @@ final class KafkaSender implements Sender {
     private record Forward(Completion completion) implements Callback {
         @Override
         public void onCompletion(RecordMetadata metadata, @Nullable Exception failure) {
-            completion.done(failure);
+            if (failure == null) {
+                completion.stored(metadata.partition(), metadata.offset());
+            } else {
+                completion.done(failure);
+            }
         }
     }
 }

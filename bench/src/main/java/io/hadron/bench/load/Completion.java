@@ -10,4 +10,9 @@ public interface Completion {
      * @param failure reason of the failure; null = the record is acknowledged
      */
     void done(@Nullable Throwable failure);
+
+    /** Called instead of {@link #done} by a sender whose acks name the place of the record. */
+    default void stored(int partition, long offset) {
+        done(null);
+    }
 }

@@ -39,7 +39,7 @@ final class HadronSender implements Sender {
     private record Callback(Completion completion) implements ReceiptCallback {
         @Override
         public void published(int partition, long offset, boolean duplicate) {
-            completion.done(null);
+            completion.stored(partition, offset);
         }
 
         @Override

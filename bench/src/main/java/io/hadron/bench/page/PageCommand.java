@@ -130,7 +130,7 @@ public final class PageCommand implements Callable<Integer> {
             for (int i = 0; i < rows.size(); i++) {
                 Subject row = rows.get(i);
                 System.err.printf(
-                        "row %d of %d; the remaining pairs take at least %d min%n",
+                        "row %d of %d; %d min of loads remain%n",
                         i + 1, rows.size(), minutes(results, rows.subList(i, rows.size())));
                 if (!campaign.complete(row, rounds(row), seconds(row))) {
                     System.err.println(

@@ -1,6 +1,5 @@
 package io.hadron.bench.sustain;
 
-import io.hadron.bench.load.Completion;
 import io.hadron.bench.load.Latency;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -12,7 +11,7 @@ import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
 /** Counts records and their latency, and cuts the counts into slices. Any thread may count. */
-final class Meter implements Completion {
+final class Meter {
     private static final int DIGITS = 3;
     private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(10);
 
@@ -23,19 +22,10 @@ final class Meter implements Completion {
     private long reported;
     private int slices;
 
-    @Override
-    public void done(@Nullable Throwable error) {
-        if (error == null) {
-            records.increment();
-        } else {
-            fail(error);
-        }
-    }
-
     /** Counts a record with its latency. */
-    void done(@Nullable Throwable error, long takenNanos) {
+    void addTimed(long takenNanos) {
         micros.recordValue(Math.clamp(takenNanos / 1000, 0, LONGEST_MICROS));
-        done(error);
+        add(1);
     }
 
     void add(long count) {

@@ -1,47 +1,42 @@
 package io.hadron.bench.sustain;
 
 import io.hadron.bench.load.Arrival;
-import io.hadron.bench.load.LoadDriver;
 import io.hadron.bench.load.Receiver;
 import io.hadron.bench.load.RecordSink;
 import io.hadron.bench.load.SequenceCheck;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * Checks a stream whose oldest records may be gone. The end offsets must add up to the acknowledged
- * records. The retained records must be there once, in order, and without a gap.
+ * Checks a stream whose oldest records may be gone. Each record must have been acknowledged with an
+ * offset of its own. The retained records must be at exactly those offsets, once and in order.
+ *
+ * @param retained the least number of records that retention leaves in a partition
  */
-final class RetainedCheck implements RecordSink {
+record RetainedCheck(long sent, Offsets acknowledged, long retained) {
     private static final Duration POLL = Duration.ofMillis(500);
     private static final int EMPTY_POLLS = 20;
     private static final int ATTEMPTS = 5;
-
-    private final long acknowledged;
-    private final SequenceCheck sequences;
-    private final long[] ends;
-    private long gaps;
-
-    RetainedCheck(int partitions, long acknowledged) {
-        this.acknowledged = acknowledged;
-        sequences = new SequenceCheck(acknowledged);
-        ends = new long[partitions];
-    }
 
     /**
      * Reads the stream, and throws if it is wrong. Reads again if retention may have overtaken the
      * reader.
      */
-    static void run(LoadDriver driver, int partitions, long acknowledged, boolean bounded) {
+    void run(Supplier<Receiver> readers) {
+        if (acknowledged.count() != sent) {
+            throw new IllegalStateException(
+                    sent
+                            + " records were sent, but their acks name "
+                            + acknowledged.count()
+                            + " offsets");
+        }
         for (int attempt = 1; ; attempt++) {
-            try (Receiver reader = driver.reader()) {
-                RetainedCheck check = new RetainedCheck(partitions, acknowledged);
-                check.read(reader);
-                check.verify(bounded);
+            try (Receiver reader = readers.get()) {
+                read(reader);
                 return;
             } catch (RuntimeException e) {
-                if (!bounded || attempt == ATTEMPTS) {
+                if (retained >= sent || attempt == ATTEMPTS) {
                     throw e;
                 }
                 System.err.println("reading the stream again after: " + e.getMessage());
@@ -50,32 +45,21 @@ final class RetainedCheck implements RecordSink {
     }
 
     private void read(Receiver reader) {
-        for (int empty = 0; empty < (stored() < acknowledged ? EMPTY_POLLS : 1); ) {
-            empty = reader.poll(this, POLL) == 0 ? empty + 1 : 0;
+        List<Integer> ends = acknowledged.ends();
+        Offsets read = new Offsets(ends.size());
+        SequenceCheck sequences = new SequenceCheck(sent);
+        RecordSink sink =
+                (partition, offset, value) -> {
+                    read.add(partition, offset);
+                    sequences.accept(partition, offset, value);
+                };
+        for (int empty = 0; empty < (read.ends().equals(ends) ? 1 : EMPTY_POLLS); ) {
+            empty = reader.poll(sink, POLL) == 0 ? empty + 1 : 0;
         }
-    }
-
-    @Override
-    public void accept(int partition, long offset, ByteBuffer value) {
-        if (ends[partition] != 0 && ends[partition] != offset) {
-            gaps++;
+        read.requireTailOf(acknowledged, retained);
+        Arrival arrival = sequences.arrival();
+        if (arrival.duplicates() + arrival.outOfOrder() + arrival.foreign() > 0) {
+            throw new IllegalStateException("read back: " + arrival);
         }
-        ends[partition] = offset + 1;
-        sequences.accept(partition, offset, value);
-    }
-
-    void verify(boolean bounded) {
-        Arrival read = sequences.arrival();
-        if (stored() != acknowledged
-                || gaps + read.duplicates() + read.outOfOrder() + read.foreign() > 0
-                || (!bounded && !read.exact())) {
-            throw new IllegalStateException(
-                    "%d records acknowledged, %d stored, %d gaps; read back: %s"
-                            .formatted(acknowledged, stored(), gaps, read));
-        }
-    }
-
-    private long stored() {
-        return Arrays.stream(ends).sum();
     }
 }

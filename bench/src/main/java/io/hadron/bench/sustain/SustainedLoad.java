@@ -17,6 +17,7 @@ import io.hadron.bench.load.Stopwatch;
 import io.hadron.bench.load.StoredAcks;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -66,30 +67,36 @@ public final class SustainedLoad {
         } else {
             driver.createStream();
         }
+        Offsets offsets = new Offsets(spec.target().partitions());
+        LongAdder sent = new LongAdder();
         try (Sender sender = driver.sender()) {
             long start = begin();
-            watch(start, () -> sendUntil(sender, start + nanos));
+            watch(start, () -> sent.add(sendUntil(sender, offsets, start + nanos)));
         }
-        RetainedCheck.run(driver, spec.target().partitions(), meter.records(), retainedBytes > 0);
+        // Half, since the size of a partition includes the headers of records and batches.
+        long retained =
+                retainedBytes > 0 ? retainedBytes / 2 / spec.work().recordSize() : Long.MAX_VALUE;
+        new RetainedCheck(sent.sum(), offsets, retained).run(driver::reader);
     }
 
-    private void sendUntil(Sender sender, long end) {
+    private long sendUntil(Sender sender, Offsets offsets, long end) {
         boolean oneByOne = spec.work().oneByOne();
-        for (long i = 0; !meter.hasFailed(); i++) {
-            if (!oneByOne && i % TIMED_AT_FULL_SPEED != 0) {
-                sender.send(payload.value(i, 0), meter);
-                continue;
-            }
-            long now = System.nanoTime();
-            sender.send(payload.value(i, now), error -> meter.done(error, System.nanoTime() - now));
-            if (now - end > 0) {
-                break;
-            }
+        Ack untimed = new Ack(meter, offsets, 0);
+        long sent = 0;
+        for (long now = System.nanoTime();
+                now - end < 0 && !meter.hasFailed();
+                now = System.nanoTime()) {
+            sender.send(payload.value(sent++, now), new Ack(meter, offsets, now));
             if (oneByOne) {
                 sender.flush();
+            } else {
+                for (int i = 1; i < TIMED_AT_FULL_SPEED; i++) {
+                    sender.send(payload.value(sent++, now), untimed);
+                }
             }
         }
         sender.flush();
+        return sent;
     }
 
     /**
@@ -134,7 +141,7 @@ public final class SustainedLoad {
     private void receiveAll(Receiver receiver, SequenceCheck check) {
         RecordSink sink =
                 (partition, offset, value) -> {
-                    meter.done(null, System.nanoTime() - Payload.sendNanos(value));
+                    meter.addTimed(System.nanoTime() - Payload.sendNanos(value));
                     check.accept(partition, offset, value);
                 };
         while (!check.complete() && !meter.hasFailed()) {

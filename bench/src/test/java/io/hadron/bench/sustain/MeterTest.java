@@ -14,7 +14,7 @@ class MeterTest {
     void onlyTheLastTwoSlicesCount() {
         List<Slice> slices = new ArrayList<>();
         for (int micros : new int[] {900, 800, 700, 600, 500}) {
-            meter.done(null, micros * 1000L);
+            meter.addTimed(micros * 1000L);
             slices.add(meter.cut(1));
         }
 
@@ -25,7 +25,7 @@ class MeterTest {
 
     @Test
     void aRefusedRecordFailsTheLoad() {
-        meter.done(new IllegalStateException("refused"));
+        new Ack(meter, new Offsets(1), 0).done(new IllegalStateException("refused"));
 
         assertThat(meter.records()).isZero();
         assertThatThrownBy(() -> meter.await(System.nanoTime())).hasMessageContaining("refused");

@@ -3,44 +3,68 @@ package io.hadron.bench.sustain;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.bench.load.LoadSpec;
+import io.hadron.bench.load.Receiver;
+import io.hadron.bench.load.RecordSink;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * In the logs of these tests, a digit is a record's sequence number, and a dash an offset without a
+ * record.
+ */
 class RetainedCheckTest {
     @Test
-    void onlyRetentionMayDropTheOldestRecords() {
-        read(7, 7, 8, 9).verify(true);
-        assertThatThrownBy(() -> read(7, 7, 8, 9).verify(false))
-                .hasMessageContaining("7 of 10 records missing");
+    void controlBatchesAndRetentionAreNoLoss() {
+        check("-012-345", 6, 6);
+        check("---2-345", 6, 3);
     }
 
     @Test
-    void offsetsShowALossOrADuplicateAmongDroppedRecords() {
-        assertThatThrownBy(() -> read(6, 7, 8, 9).verify(true))
-                .hasMessageContaining("10 records acknowledged, 9 stored");
-        assertThatThrownBy(() -> read(8, 7, 8, 9).verify(true)).hasMessageContaining("11 stored");
+    void aLostOrRepeatedRecordIsFound() {
+        assertThatThrownBy(() -> check("--12-345", 6, 6)).hasMessageContaining("1 offsets, from 1");
+        assertThatThrownBy(() -> check("------45", 6, 3)).hasMessageContaining("4 offsets, from 1");
+        assertThatThrownBy(() -> check("--12--45", 6, 3)).hasMessageContaining("1 offsets, from 5");
+        assertThatThrownBy(() -> check("--12-34", 6, 3)).hasMessageContaining("1 offsets, from 7");
+        assertThatThrownBy(() -> check("--123345", 6, 3)).hasMessageContaining("1 offsets, from 4");
+        assertThatThrownBy(() -> check("--12-335", 6, 3)).hasMessageContaining("1 duplicates");
+        assertThatThrownBy(() -> check("--12-435", 6, 3)).hasMessageContaining("1 out of order");
     }
 
     @Test
-    void retainedRecordsMustBeThereOnceAndInOrder() {
-        assertThatThrownBy(() -> read(7, 7, 7, 9).verify(true))
-                .hasMessageContaining("1 duplicates");
-        assertThatThrownBy(() -> read(7, 8, 7, 9).verify(true))
-                .hasMessageContaining("1 out of order");
-        RetainedCheck gap = read(7, 7);
-        gap.accept(0, 9, value(9));
-        assertThatThrownBy(() -> gap.verify(true)).hasMessageContaining("1 gaps");
+    void eachRecordNeedsAnOffsetOfItsOwn() {
+        assertThatThrownBy(() -> check("---2-345", 7, 3))
+                .hasMessageContaining("acks name 6 offsets");
     }
 
-    private static RetainedCheck read(long firstOffset, long... sequences) {
-        RetainedCheck check = new RetainedCheck(1, 10);
-        for (int i = 0; i < sequences.length; i++) {
-            check.accept(0, firstOffset + i, value(sequences[i]));
+    private static void check(String log, int sent, int retained) {
+        Offsets acknowledged = new Offsets(1);
+        IntStream.of(1, 2, 3, 5, 6, 7).forEach(offset -> acknowledged.add(0, offset));
+        new RetainedCheck(sent, acknowledged, retained)
+                .run(() -> new Log(log, new AtomicInteger()));
+    }
+
+    private record Log(String records, AtomicInteger next) implements Receiver {
+        @Override
+        public int poll(RecordSink sink, Duration timeout) {
+            int offset = next.getAndIncrement();
+            if (offset >= records.length() || records.charAt(offset) == '-') {
+                return 0;
+            }
+            sink.accept(
+                    0,
+                    offset,
+                    ByteBuffer.allocate(LoadSpec.MIN_RECORD_SIZE)
+                            .putLong(0, records.charAt(offset) - '0'));
+            return 1;
         }
-        return check;
-    }
 
-    private static ByteBuffer value(long sequence) {
-        return ByteBuffer.allocate(LoadSpec.MIN_RECORD_SIZE).putLong(0, sequence);
+        @Override
+        public void settle() {}
+
+        @Override
+        public void close() {}
     }
 }
