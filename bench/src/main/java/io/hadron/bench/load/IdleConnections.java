@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdleConnections implements AutoCloseable {
     /** The behaviour of a client without work. */
-    public record Script(InetSocketAddress broker, Greeting greeting) {
-        public Script(InetSocketAddress broker, Greeting greeting, ByteBuffer unused) {
-            this(broker, greeting);
-        }
-    }
+    public record Script(InetSocketAddress broker, Greeting greeting) {}
 
     /** The client's side of a connection. */
     public interface Greeting {
