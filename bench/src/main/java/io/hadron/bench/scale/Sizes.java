@@ -12,7 +12,9 @@ final class Sizes {
     @Option(names = "--nodes", description = "Nodes (${DEFAULT-VALUE}).")
     int nodes = 1_000;
 
-    @Option(names = "--rack-size", description = "Nodes in a rack (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rack-size",
+            description = "Nodes in a rack; at most a third of all (${DEFAULT-VALUE}).")
     int rackSize = 20;
 
     @Option(
@@ -42,7 +44,7 @@ final class Sizes {
     /** Throws IllegalArgumentException for sizes that cannot be run. */
     void check() {
         Range.check("--nodes", nodes, REPLICAS + 1, 1_000);
-        Range.check("--rack-size, for three racks,", rackSize, 1, nodes / REPLICAS);
+        Range.check("--rack-size", rackSize, 1, nodes / REPLICAS);
         Range.check("--zones", zones, 1, nodes);
         Range.check("--partitions", partitions, 1, 5_000_000);
         Range.check("--stream-size", streamSize, 1, StreamSpec.MAX_PARTITIONS);
