@@ -144,13 +144,18 @@ final class DeliverySession implements ChannelHandler {
     }
 
     /**
-     * Sends the notes of {@link #take}. The application may process the messages when this method
-     * returns. Any thread.
+     * Sends the notes of {@link #take}. The application may process the messages after {@link
+     * TakeReports#await}. Any thread.
      */
-    void reportTakes() {
-        if (reportsTakes && isOpen() && !takeReports.send()) {
+    CompletableFuture<Void> reportTakes() {
+        if (reportsTakes && isOpen()) {
+            CompletableFuture<Void> sent = takeReports.send();
+            if (sent != null) {
+                return sent;
+            }
             settlements.sendSoon();
         }
+        return TakeReports.NO_WAIT;
     }
 
     /**
