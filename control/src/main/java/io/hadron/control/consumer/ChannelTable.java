@@ -263,13 +263,12 @@ public final class ChannelTable {
     }
 
     /**
-     * Abandons a plan for a pulling member whose socket is full, and returns true then. Thousands
-     * of demands may share a connection. Answering them at once would close it, with all its
-     * leases.
+     * Abandons a plan for a member whose socket is full, and returns true then. Thousands of
+     * channels may share a connection. Serving them at once would close it, with all its leases.
      */
     boolean postpone(DeliveryPlan plan) {
         DeliveryChannel channel = byMember.get(plan.member());
-        if (channel == null || !channel.postponeDemand()) {
+        if (channel == null || !channel.takeCreditBack()) {
             return false;
         }
         leader.abandon(plan);

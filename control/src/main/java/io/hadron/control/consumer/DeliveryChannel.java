@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliveryChannel {
     private static final long CONGESTED_BYTES = 4L << 20;
+
+    /** Only the portions of many channels on one connection add up to this size. */
+    private static final long FLOODED_BYTES = 32L << 20;
+
     private static final int MAX_PORTION = 8_192;
     private static final int MAX_CREDIT = 10_000_000;
 
@@ -144,12 +148,17 @@ final class DeliveryChannel {
         return (int) portion;
     }
 
-    /** Takes a passed demand back if the socket has filled since. Returns true if it did. */
-    boolean postponeDemand() {
-        if (!pulls() || !isCongested()) {
+    /** Takes passed credit back if the socket has filled since. Returns true if it did. */
+    boolean takeCreditBack() {
+        if (feed.pendingBytes() <= (pulls() ? CONGESTED_BYTES : FLOODED_BYTES)) {
             return false;
         }
-        demand = Math.max(demand, passedDemand);
+        if (pulls()) {
+            demand = Math.max(demand, passedDemand);
+        } else {
+            allowance += passed;
+            passed = 0;
+        }
         return true;
     }
 

@@ -53,7 +53,8 @@ public sealed interface ConsumerInput {
     record CreditGranted(ObjectId group, long member, int credit) implements ConsumerInput {}
 
     /**
-     * Replaces a member's credit. From now on, each delivery to the member ends all of its credit.
+     * Replaces a member's credit. Until the next grant, each delivery to the member ends all of its
+     * credit.
      */
     record Demanded(ObjectId group, long member, int messages) implements ConsumerInput {}
 

@@ -152,14 +152,15 @@ final class GroupLeader {
             int after = (int) Math.min(ConsumerLimits.MAX_CREDIT, (long) member.credit + credit);
             totalCredit += member.idle ? 0 : after - member.credit;
             member.credit = after;
+            member.pulls = false;
         }
     }
 
     void demand(long id, int messages) {
         ConnectedMember member = byId.get(id);
         if (member != null) {
-            member.pulls = true;
             grant(id, messages - member.credit);
+            member.pulls = true;
         }
     }
 

@@ -78,6 +78,7 @@ final class ConsumerModel {
                     groups.get(in.group())
                             .credit
                             .computeIfPresent(in.member(), (m, c) -> c + in.credit());
+                    groups.get(in.group()).pulling.remove(in.member());
                 }
             }
             case ConsumerInput.Demanded in -> {

@@ -101,7 +101,7 @@ final class ConsumerWorld {
                 long member = anyMember();
                 int credit = random.nextInt(10);
                 step(
-                        member % 5 == 0
+                        member % 5 == 0 && credit % 4 != 3
                                 ? new ConsumerInput.Demanded(group, member, credit)
                                 : new ConsumerInput.CreditGranted(group, member, credit));
             }
