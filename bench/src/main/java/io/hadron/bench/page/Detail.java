@@ -11,6 +11,7 @@ enum Detail {
     BROKER_CPU("brokers' CPU, %"),
     CLIENT_CPU("client's CPU, %"),
     KERNEL_CPU("kernel threads, %"),
+    DISK_WAIT("waiting for the disk, %"),
     MEMORY("brokers' memory, MiB"),
     COPIES("written"),
     DISK_READS("disk reads, MiB/s"),

@@ -2,7 +2,6 @@ package io.hadron.bench.page;
 
 import io.hadron.bench.compare.Broker;
 import io.hadron.bench.compare.Child;
-import io.hadron.bench.compare.Directories;
 import io.hadron.bench.compare.Launcher;
 import io.hadron.bench.compare.Side;
 import io.hadron.bench.load.Marker;
@@ -63,13 +62,13 @@ record LoadedBroker(Subject subject, Launcher launcher, Path dir) {
             usages.add(span.after());
             course.add(span.figure(subject));
             System.err.printf(
-                    "  %s %d/%d: %s %s; %.1f GB of files; other load %.0f %%%n",
+                    "  %s %d/%d: %s %s; %.1f GB of disk free; other load %.0f %%%n",
                     name,
                     slices.size(),
                     Slice.ALL,
                     Numbers.text(course.getLast()),
                     subject.unit,
-                    Directories.bytes(broker.data()) / 1e9,
+                    dir.toFile().getUsableSpace() / 1e9,
                     span.otherLoad());
         }
         Span counted =

@@ -187,7 +187,7 @@ final class Page {
 
                 ## Other figures of the same loads
 
-                CPU is in percent of one core, and other load in percent of the machine. *Written* is the bytes that the least busy node
+                CPU and waiting are in percent of one core, and other load in percent of the machine. *Written* is the bytes that the least busy node
                 wrote to files for each acknowledged byte: less than 1 means that a replica fell behind.
 
                 """);

@@ -40,6 +40,7 @@ record Span(List<Slice> slices, Latency latency, Usage before, Usage after) {
         all.put(Detail.BROKER_CPU, percent(brokerCpu()));
         all.put(Detail.CLIENT_CPU, percent(after.clientCpu() - before.clientCpu()));
         all.put(Detail.KERNEL_CPU, percent(after.kernelCpuSince(before)));
+        all.put(Detail.DISK_WAIT, percent(after.diskWait() - before.diskWait()));
         all.put(Detail.MEMORY, residentMib);
         all.put(
                 Detail.DISK_READS,

@@ -17,9 +17,18 @@ import java.util.stream.Stream;
  *
  * @param written bytes that each node has written to files
  * @param read bytes that the nodes have read from disk
+ * @param diskWait time in which processors were idle and waited for the disk
  */
-record Usage(double brokerCpu, double clientCpu, List<Long> written, long read, OtherLoad others) {
+record Usage(
+        double brokerCpu,
+        double clientCpu,
+        List<Long> written,
+        long read,
+        double diskWait,
+        OtherLoad others) {
     private static final long KERNEL = 2;
+    private static final int IOWAIT = 5;
+    private static final double TICKS_PER_SECOND = 100;
 
     static Usage now(Broker broker, Child client) {
         for (Child node : broker.nodes()) {
@@ -38,6 +47,7 @@ record Usage(double brokerCpu, double clientCpu, List<Long> written, long read, 
                 clientCpu,
                 broker.nodes().stream().map(node -> io(node, "write_bytes: ")).toList(),
                 broker.nodes().stream().mapToLong(node -> io(node, "read_bytes: ")).sum(),
+                diskWaitSeconds(),
                 others);
     }
 
@@ -64,6 +74,16 @@ record Usage(double brokerCpu, double clientCpu, List<Long> written, long read, 
                 .mapToLong(node -> written.get(node) - before.written.get(node))
                 .min()
                 .orElseThrow();
+    }
+
+    private static double diskWaitSeconds() {
+        try {
+            return Long.parseLong(
+                            Files.readString(Path.of("/proc/stat")).split(" +", IOWAIT + 2)[IOWAIT])
+                    / TICKS_PER_SECOND;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static long io(Child node, String field) {
