@@ -194,7 +194,10 @@ final class PartitionTables {
     /** Forgets idle producers and old ids, stores the tables, and frees unused pages. */
     void tidy() {
         machine.expireProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
-        boolean full = partition.heap().isFullFor(Use.PRODUCERS);
+        // The answer needs the metadata of all replicas, which is costly for many idle partitions.
+        boolean full =
+                (machine.producerCount() > 0 || transactions.kafkaBytes() > 0)
+                        && partition.heap().isFullFor(Use.PRODUCERS);
         if (full) {
             machine.evictProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
         }
