@@ -128,6 +128,10 @@ public final class HeapAccount {
         partial = opening;
     }
 
+    public boolean isPartial() {
+        return partial;
+    }
+
     private long free(long heapBytes) {
         return partial ? 0 : (heapBytes - ReplicaCost.ofReplicas(replicas.get())) / 3 * 2 - used();
     }

@@ -39,6 +39,12 @@ final class Deposition {
     private static final long IN_USE_MS = 200;
 
     /**
+     * That limit grows by a millisecond for this many leaders, whose commands would delay the
+     * groups in use.
+     */
+    private static final int LEADERS_PER_MS = 16;
+
+    /**
      * This many groups get their leaders in one step: a late survey misses groups in use, and a
      * second step would make them wait.
      */
@@ -81,15 +87,18 @@ final class Deposition {
         Set<ControlGroupId> inUse = few ? Set.of() : found.inUse();
         List<NewLeader> busy = List.of();
         boolean marked = false;
-        for (NodesLost planned : LeaderChoice.commands(view, lost, logs, inUse)) {
+        List<NodesLost> commands = LeaderChoice.commands(view, lost, logs, inUse);
+        int leaders = commands.stream().mapToInt(command -> command.leaders().size()).sum();
+        long idleFrom =
+                System.nanoTime()
+                        + TimeUnit.MILLISECONDS.toNanos(IN_USE_MS + leaders / LEADERS_PER_MS);
+        for (NodesLost planned : commands) {
             boolean used =
                     planned.leaders().stream()
                             .limit(1)
                             .anyMatch(first -> LeaderChoice.isInUse(view, first, inUse));
             if (!used && !busy.isEmpty()) {
-                boolean _ =
-                        Takeover.await(
-                                metadata, busy, asked + TimeUnit.MILLISECONDS.toNanos(IN_USE_MS));
+                boolean _ = Takeover.await(metadata, busy, idleFrom);
                 Takeover.lull();
             }
             busy = used ? planned.leaders() : List.of();

@@ -91,6 +91,10 @@ record DirectedTraffic(
     @Override
     public CompletableFuture<Map<ControlGroupId, LogState>> survey(
             Collection<ControlGroupId> groups) {
+        if (heap.isPartial()) {
+            // The node still opens replicas and refuses some clients, so others should lead.
+            return CompletableFuture.completedFuture(Map.of());
+        }
         Map<Shard, List<ReplicaLog>> byShard = new HashMap<>();
         for (ControlGroupId id : groups) {
             ReplicaLog log = partitions.log(id.value());
