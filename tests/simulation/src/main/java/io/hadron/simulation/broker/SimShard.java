@@ -17,6 +17,7 @@ final class SimShard extends Shard {
     private final Dice dice;
     private final Deque<Runnable> inbox = new ArrayDeque<>();
     private boolean inTurn;
+    private boolean borrowed;
     private boolean isPlanned;
     private long wakeMs = Long.MAX_VALUE;
 
@@ -50,6 +51,7 @@ final class SimShard extends Shard {
             execute(task);
         } else {
             run(() -> {
+                borrowed = true;
                 task.run();
                 endTurn();
             });
@@ -62,6 +64,7 @@ final class SimShard extends Shard {
             turn.run();
         } finally {
             inTurn = false;
+            borrowed = false;
         }
         if (!inbox.isEmpty()) {
             plan();
@@ -95,6 +98,11 @@ final class SimShard extends Shard {
     @Override
     protected boolean isTurnOfCaller() {
         return inTurn;
+    }
+
+    @Override
+    public boolean isBorrowed() {
+        return borrowed;
     }
 
     @Override
