@@ -3,12 +3,10 @@ package io.hadron.control.consumer;
 import io.hadron.control.journal.StoredMachine;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.machine.ByteWriter;
-import io.hadron.core.model.ObjectId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /** The consumer machine of a replica, which is replaced after each term. Shard thread only. */
@@ -75,10 +73,7 @@ final class StoredGroups implements StoredMachine {
 
     @Override
     public Heap heap() {
-        long open = 0;
-        for (ObjectId id : machine.groups()) {
-            open += Objects.requireNonNull(machine.report(id)).heapBytes();
-        }
+        long open = machine.heapBytes();
         long held = open / 3 * 2; // the rest is for snapshots
         return new Heap(held, open - held, 0, 0);
     }

@@ -99,7 +99,7 @@ record LogEffects(
             disk.terms(append.changed());
         }
         log.cleaning().arrived(append.end());
-        long bytes = wanted.stream().mapToLong(batch -> batch.payload().size()).sum();
+        long bytes = StoredBatch.bytes(wanted);
         services.arrivals().add(bytes);
         disk.append(
                 wanted,

@@ -141,10 +141,7 @@ final class LogSender {
     }
 
     private void answer(ReplicationEffect.ReadEntries read, List<StoredBatch> found) {
-        int bytes = 0;
-        for (StoredBatch batch : found) {
-            bytes += batch.payload().size();
-        }
+        int bytes = Math.toIntExact(StoredBatch.bytes(found));
         boolean inLoop = busy;
         busy = true;
         batches = found;

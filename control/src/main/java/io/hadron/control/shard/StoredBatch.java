@@ -1,6 +1,7 @@
 package io.hadron.control.shard;
 
 import io.hadron.control.session.Payload;
+import java.util.List;
 
 /**
  * One record batch and its position in the log.
@@ -12,4 +13,12 @@ import io.hadron.control.session.Payload;
  * @param payload exactly the bytes of the batch
  */
 public record StoredBatch(
-        long baseOffset, long lastOffset, boolean control, long maxTimestamp, Payload payload) {}
+        long baseOffset, long lastOffset, boolean control, long maxTimestamp, Payload payload) {
+    public static long bytes(List<StoredBatch> batches) {
+        long bytes = 0;
+        for (int i = 0; i < batches.size(); i++) {
+            bytes += batches.get(i).payload.size();
+        }
+        return bytes;
+    }
+}

@@ -279,6 +279,15 @@ public final class ConsumerMachine {
         return state.groups().stream().map(GroupState::id).toList();
     }
 
+    /** Returns the sum of {@link GroupReport#heapBytes} over all groups. */
+    public long heapBytes() {
+        long bytes = 0;
+        for (GroupState group : state.groups()) {
+            bytes += new GroupReport(group, null).heapBytes();
+        }
+        return bytes;
+    }
+
     /** Returns true if the group exists and is paused. */
     public boolean isPaused(ObjectId id) {
         GroupState group = state.group(id);
