@@ -154,7 +154,7 @@ final class SettleSender {
         public void replied(Frame frame) throws FrameException {
             SettleResponse response = frame.header(SettleResponse.parser());
             requests--;
-            for (int i = 0; i < parcel.request().getSettlementsCount(); i++) {
+            for (int i = 0; i < parcel.takes(); i++) {
                 int code = i < response.getCodesCount() ? response.getCodes(i) : 0;
                 settled(i, code == 0 ? null : refusal(code));
             }
