@@ -82,6 +82,15 @@ class WorkflowRepairTest {
     }
 
     @Test
+    void aStoppedStageDoesNotRunAfterItsSuccessorHasBegun() {
+        FlowRig rig = new FlowRig("a", "b after=a", "undo on=b", "tell on=a after=undo");
+        rig.trigger(1);
+        rig.reject(rig.task("a"));
+        rig.give(Order.COMPENSATE, 0, "");
+        rig.expect(0, "RUNNING: FAILED STOPPED STOPPED READY");
+    }
+
+    @Test
     void aShipmentThatWasUnderWayIsNotRefunded() {
         FlowRig rig = new FlowRig("ship", "refund on=ship");
         rig.trigger(1);

@@ -38,12 +38,6 @@ class WorkflowSimulationTest {
     }
 
     @Test
-    void aStoppedStageDoesNotRunAfterItsSuccessorHasBegun() {
-        assertThat(Simulation.run(SimulationOptions.seed(78056).withWorkflows()).problems())
-                .isEmpty();
-    }
-
-    @Test
     void uniqueSparesEventsThatAnEarlierRevisionHasPassed() {
         assertThat(Simulation.run(SimulationOptions.seed(31618).withWorkflows()).problems())
                 .isEmpty();
