@@ -61,6 +61,7 @@ final class Page {
                 | page | subject |
                 |---|---|
                 | [Cost](cost.md) | syncs, system calls and bytes for a record |
+                | [A thousand nodes](scale.md) | the metadata of a large cluster |
                 | [Other loads](loads.md) | large batches, transactions, fail-over, Kafka's client |
                 | [Features](features.md) | pipelines, topics, compaction, links, TLS, HTTP, workers |
                 | [Commands](commands.md) | how to measure on your machine |
