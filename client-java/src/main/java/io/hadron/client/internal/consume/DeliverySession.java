@@ -144,18 +144,13 @@ final class DeliverySession implements ChannelHandler {
     }
 
     /**
-     * Sends the notes of {@link #take}. The application may process the messages after {@link
-     * TakeReports#await}. Any thread.
+     * Sends the notes of {@link #take}. The application may process the messages when this method
+     * returns. Any thread.
      */
-    CompletableFuture<Void> reportTakes() {
-        if (reportsTakes && isOpen()) {
-            CompletableFuture<Void> sent = takeReports.send();
-            if (sent != null) {
-                return sent;
-            }
+    void reportTakes() {
+        if (reportsTakes && isOpen() && !takeReports.send()) {
             settlements.sendSoon();
         }
-        return TakeReports.NO_WAIT;
     }
 
     /**

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * an attempt. Reports are at least 1 ms apart; in between, they are queued without waiting.
  */
 final class TakeReports {
-    static final CompletableFuture<Void> NO_WAIT = CompletableFuture.completedFuture(null);
-
     private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MOST_MS = 100;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -52,20 +50,20 @@ final class TakeReports {
     }
 
     /**
-     * Sends the queued reports. Any thread.
+     * Sends the queued reports and waits until they have left. Any thread.
      *
-     * @return a future for {@link #await}; null if the last request was sent less than 1 ms ago, so
-     *     that the caller must send the reports later
+     * @return false if the last request was sent less than 1 ms ago, so that the caller must send
+     *     the reports later
      */
-    @Nullable CompletableFuture<Void> send() {
+    boolean send() {
         if (connection.loop().inEventLoop()) {
             sendNow();
-            return NO_WAIT;
+            return true;
         }
         CompletableFuture<Void> sent = next.get();
         if (sent == null) {
             if (System.nanoTime() - sentNanos < GAP_NANOS) {
-                return null;
+                return false;
             }
             CompletableFuture<Void> mine = new CompletableFuture<>();
             sent = next.compareAndExchange(null, mine);
@@ -74,11 +72,6 @@ final class TakeReports {
                 connection.loop().execute(this::sendNow);
             }
         }
-        return sent;
-    }
-
-    /** Waits until reports have left this process. */
-    static void await(CompletableFuture<Void> sent) {
         try {
             sent.get(MOST_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -86,6 +79,7 @@ final class TakeReports {
         } catch (ExecutionException | TimeoutException e) {
             // The event loop is busy. It sends the report as soon as it can.
         }
+        return true;
     }
 
     private void sendNow() {

@@ -43,7 +43,7 @@ final class Taking {
             CompletableFuture<Void> permission = next.askPermission();
             if (permission == null) {
                 next.push().session().take(next.push(), next.offset(), 1);
-                TakeReports.await(next.push().session().reportTakes());
+                next.push().session().reportTakes();
                 return next;
             }
             switch (await(next, permission, answerDeadline(next, deadlineNanos))) {
@@ -148,10 +148,7 @@ final class Taking {
             }
             next += count;
         }
-        // All reports start before the first wait, so that they share a write and a wake.
-        List<CompletableFuture<Void>> sent = new ArrayList<>(sessions.size());
-        sessions.forEach(session -> sent.add(session.reportTakes()));
-        sent.forEach(TakeReports::await);
+        sessions.forEach(DeliverySession::reportTakes);
     }
 
     /** Counts consecutive messages of one push. One check and one report serve all of them. */
