@@ -106,7 +106,7 @@ public final class CostRun implements AutoCloseable {
                 }
                 Meter meter = new Meter(cluster.nodes(), plan.brief());
                 List<Slice> load = meter.paced(work, subject.rate(), plan.seconds());
-                List<Slice> rest = meter.rest(plan.restSeconds());
+                List<Slice> rest = meter.watch(plan.restSlices(), plan.restSlice(), 0);
                 if (!scene.hasMoved()) {
                     return row(subject, load, rest, meter.lateShare());
                 }

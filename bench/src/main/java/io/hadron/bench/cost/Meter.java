@@ -63,10 +63,6 @@ final class Meter {
         return Math.round(100.0 * late / units) / 100.0;
     }
 
-    List<Slice> rest(int seconds) throws IOException, InterruptedException {
-        return watch(seconds, Duration.ofSeconds(1), 0);
-    }
-
     /** Causes nothing. The unit of the slices is a minute of one connection. */
     List<Slice> watch(int count, Duration length, int connections)
             throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.hadron.bench.cost;
 import io.hadron.bench.cost.count.Instruments;
 import io.hadron.launch.Jvm;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,8 +33,13 @@ record Plan(Path root, Path parent, int nodes, int seconds, boolean brief) {
         return seconds > 1;
     }
 
-    int restSeconds() {
-        return Math.max(1, seconds / 2);
+    /** The rebalancer plans every five seconds, so one of two slices is free of that. */
+    int restSlices() {
+        return Math.max(2, seconds / 2);
+    }
+
+    Duration restSlice() {
+        return Duration.ofMillis(brief ? 250 : 1000);
     }
 
     List<String> jvmFlags(Instruments instruments) {

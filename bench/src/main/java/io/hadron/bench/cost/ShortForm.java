@@ -65,7 +65,7 @@ public record ShortForm(Path root, Path dir, PrintStream out) {
     }
 
     CostReport rewrite() throws IOException, InterruptedException {
-        CostReport report = CostReport.measure(new Plan(root, dir, 3, 5, true), CASES, out);
+        CostReport report = CostReport.measure(new Plan(root, dir, 3, 3, true), CASES, out);
         new Baseline(report.rows().stream().map(Baseline.Entry::of).toList()).write(file());
         out.println("Wrote " + file());
         return report;

@@ -57,7 +57,7 @@ public final class Cluster implements AutoCloseable {
                 cluster: {secret: secret-of-the-counted-nodes}
                 shards: {count: 1}
                 network: {ioThreads: 1, handshakeTimeout: 60s}
-                storage: {reserve: 1MiB, scrubRate: 0}
+                storage: {reserve: 1MiB, scrubRate: 0, retentionInterval: 10m}
                 """
                         .formatted(id, port, kafka, http, LocalPorts.free(), LocalPorts.free());
         Path config = Files.writeString(dir.resolve(id + ".yaml"), text);
