@@ -142,11 +142,15 @@ public final class CostRun implements AutoCloseable {
                             ? "an idle connection has no payload"
                             : instruments.missing().get(count);
             Double floor = floors.get(count);
-            figures.put(
-                    count,
-                    missing == null
-                            ? Figure.of(count, load, rest, divisor, floor)
-                            : Figure.lacking(missing, floor));
+            if (missing != null) {
+                figures.put(count, Figure.lacking(missing, floor));
+            } else if (count == Count.ALLOCATED && !plan.brief() && subject.unit() != Unit.IDLE) {
+                // Rare work can allocate as much as dozens of units. The baseline keeps the median,
+                // since the check compares single seconds with it.
+                figures.put(count, Figure.lowest(count, load, rest, floor));
+            } else {
+                figures.put(count, Figure.of(count, load, rest, divisor, floor));
+            }
         }
         return new CostRow(subject.name(), subject.rate(), late, figures, null);
     }

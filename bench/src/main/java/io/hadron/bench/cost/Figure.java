@@ -44,6 +44,22 @@ record Figure(
                 null);
     }
 
+    /** Takes the lowest of at least two slices. Its distance to the next one is noise. */
+    static Figure lowest(Count count, List<Slice> load, List<Slice> rest, @Nullable Double floor) {
+        double background =
+                rest.stream().mapToDouble(slice -> slice.perSecond(count)).min().orElseThrow();
+        double[] units =
+                load.stream()
+                        .mapToDouble(slice -> slice.perUnit(count, background))
+                        .sorted()
+                        .toArray();
+        return new Figure(
+                round(Math.max(0, units[0])),
+                round(Math.max(units[1] - units[0], -units[0])),
+                floor,
+                null);
+    }
+
     private static double deviation(Samples samples) {
         return new Samples(
                         samples.sorted().stream()

@@ -64,6 +64,14 @@ class CostRowsTest {
     }
 
     @Test
+    void theLowestSliceSurvivesTwoDisturbedOnes() {
+        List<Slice> load = List.of(slice(1, 950), slice(1, 350), slice(1, 550));
+
+        assertThat(Figure.lowest(Count.WAKES, load, List.of(slice(1, 70), slice(1, 50)), 0.0))
+                .isEqualTo(new Figure(3.0, 2.0, 0.0, null));
+    }
+
+    @Test
     void floorsFollowFromTheNodes() {
         Case handled = new Case(Unit.HANDLED, Protocol.NATIVE, false);
 
