@@ -1,0 +1,5 @@
+/** Guards the work that real nodes do for a record. */
+@NullMarked
+package io.hadron.system.cost;
+
+import org.jspecify.annotations.NullMarked;
