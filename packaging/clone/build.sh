@@ -94,8 +94,20 @@ build() {
         rm -rf "$CACHES"
         mv "$TARGET/build.started" "$DIST/.built"
         unlock_build
-        train_later cli server
+        train_later cli server > "$TARGET/training.pid"
         return 0
     fi
     unlock_build
+}
+
+# The id of an old training may belong to another process by now.
+is_training() {
+    [ -n "$(find "$TARGET/training.pid" -mmin -15)" ] && ps -o stat= -p "$(cat "$TARGET/training.pid")" | grep -qv Z
+}
+
+# The training takes half of a small machine, and nodes that start before its end have no cache.
+await_training() {
+    is_training 2> /dev/null || return 0
+    say "waiting for the build's start caches, whose training would disturb the measurement (about three minutes) ..."
+    while is_training 2> /dev/null; do sleep 1; done
 }

@@ -11,11 +11,13 @@ find_cache() {
 }
 
 # Without caches everything works, only slower: every failure here is silent. A build that begins meanwhile
-# removes the folder, and with it what was made from jars that are gone.
+# removes the folder, and with it what was made from jars that are gone. Prints the id of the training process.
 train_later() {
     # Twice in the background: the process that this one becomes has no business with this child.
-    [ "${HADRON_NO_AOT:-}" = 1 ] || ( ( for cache in "$@"; do train "$cache"; done ) > /dev/null 2>&1 < /dev/null & )
+    [ "${HADRON_NO_AOT:-}" = 1 ] || ( ( train_all "$@" ) > /dev/null 2>&1 < /dev/null & echo $! )
 }
+
+train_all() { for cache in "$@"; do train "$cache"; done; }
 
 train() {
     turn=$CACHES/making-$1

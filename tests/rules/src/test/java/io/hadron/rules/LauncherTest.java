@@ -140,16 +140,36 @@ class LauncherTest {
         assertThat(run(clone, "get").lines()).contains(building);
     }
 
+    @Test
+    void aBenchmarkWaitsForTheTrainingOfTheCaches() throws Exception {
+        Process training = new ProcessBuilder("cat").start();
+        try {
+            write(clone.resolve("cli/target/training.pid"), training.pid() + "\n");
+            assertThat(run(clone, "bench", "page", "--draw").lines()).endsWith("--draw");
+
+            var output = start(clone, "bench", "page").inputReader(StandardCharsets.UTF_8);
+            assertThat(output.readLine()).startsWith("waiting for the build's start caches");
+            training.destroy();
+            assertThat(output.lines()).endsWith("io.hadron.bench.BenchMain", "page");
+        } finally {
+            training.destroy();
+        }
+    }
+
     private Outcome run(Path home, String... arguments) throws IOException, InterruptedException {
+        Process process = start(home, arguments);
+        List<String> lines = process.inputReader(StandardCharsets.UTF_8).lines().toList();
+        return new Outcome(process.waitFor(), lines);
+    }
+
+    private Process start(Path home, String... arguments) throws IOException {
         List<String> command =
                 new ArrayList<>(List.of("/bin/sh", home.resolve("hadron").toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().putAll(variables);
-        Process process = builder.start();
-        List<String> lines = process.inputReader(StandardCharsets.UTF_8).lines().toList();
-        return new Outcome(process.waitFor(), lines);
+        return builder.start();
     }
 
     private static void write(Path file, String text) throws IOException {
