@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class SendPace {
     static final long SHORT_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private static final long LONGEST_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
+    private static final long LONGEST_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long TRIAL_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Sendings in quick succession that start a trial. */
@@ -46,7 +46,7 @@ final class SendPace {
     record Sending(int records, long oldestNanos, long youngestNanos, boolean overlaps) {}
 
     SendPace(long delayNanos, long nowNanos) {
-        longGapNanos = Math.min(LONGEST_GAP_NANOS, delayNanos / 5 * 3);
+        longGapNanos = Math.min(LONGEST_GAP_NANOS, delayNanos);
         lastNanos = nowNanos;
         notBeforeNanos = nowNanos;
         nextTrialNanos = nowNanos;

@@ -40,8 +40,8 @@ class SendPaceTest {
         flow();
         assertThat(pace.notBeforeNanos(true))
                 .as("a stuck partition costs one more gap")
-                .isEqualTo(now + 6 * MS);
-        assertThat(send(5, false, true)).as("one burst does not end it").isEqualTo(3 * MS);
+                .isEqualTo(now + 10 * MS);
+        assertThat(send(5, false, true)).as("one burst does not end it").isEqualTo(5 * MS);
     }
 
     @Test
@@ -49,7 +49,7 @@ class SendPaceTest {
         for (int i = 0; i < 16; i++) {
             send(1, false, true);
         }
-        assertThat(pace.notBeforeNanos(false)).isEqualTo(now + 3 * MS);
+        assertThat(pace.notBeforeNanos(false)).isEqualTo(now + 5 * MS);
     }
 
     @Test
@@ -80,8 +80,8 @@ class SendPaceTest {
     void burstsThatEndEarlyInTheGapEndIt() {
         flow();
         for (int i = 0; i < 16; i++) {
-            now += 3 * MS;
-            pace.sent(now, new SendPace.Sending(10, 5 * MS / 2, 6 * MS / 5, false));
+            now += 5 * MS;
+            pace.sent(now, new SendPace.Sending(10, 4 * MS, 2 * MS, false));
         }
         assertThat(pace.notBeforeNanos(false)).isEqualTo(now + MS);
     }
