@@ -102,7 +102,7 @@ final class Deposition {
                 Takeover.lull();
             }
             busy = used ? planned.leaders() : List.of();
-            List<LostNode> away = marked ? stillAway(lost) : lost;
+            List<LostNode> away = stillAway(lost, marked);
             if (away.isEmpty()) {
                 return;
             }
@@ -110,10 +110,16 @@ final class Deposition {
         }
     }
 
-    /** A command marks its nodes as down, so it must not name a node that is back. */
-    private List<LostNode> stillAway(List<LostNode> lost) {
+    /**
+     * A command marks its nodes as down, so it must not name a node that is back. The metadata
+     * alone would miss a return during the survey, and one that the previous command has
+     * overwritten.
+     */
+    private List<LostNode> stillAway(List<LostNode> lost, boolean marked) {
         MetadataView now = metadata.get();
-        return lost.stream().filter(node -> !isUp(now, node)).toList();
+        return lost.stream()
+                .filter(node -> !connected.test(node.node()) && !(marked && isUp(now, node)))
+                .toList();
     }
 
     /** Returns whether the command was applied. */

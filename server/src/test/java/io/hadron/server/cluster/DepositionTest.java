@@ -34,6 +34,8 @@ class DepositionTest {
 
     private MetadataState state = StartedNodes.of(List.of(LOST, new NodeId(2), new NodeId(3)));
 
+    private boolean reconnected;
+
     @BeforeEach
     void createStream() {
         var documents =
@@ -68,6 +70,26 @@ class DepositionTest {
     }
 
     @Test
+    void aNodeThatReconnectsBeforeTheFirstCommandKeepsItsPartitions() throws InterruptedException {
+        reconnected = true;
+
+        depose(command -> CompletableFuture.completedFuture(apply(command)));
+
+        assertThat(state.node(LOST)).matches(NodeInfo::isUp);
+        assertThat(led()).isEqualTo(2_100);
+    }
+
+    @Test
+    void aNodeThatReconnectsLaterKeepsTheRest() throws InterruptedException {
+        depose(command -> {
+            reconnected = true;
+            return CompletableFuture.completedFuture(apply(command));
+        });
+
+        assertThat(led()).isEqualTo(2_100 - MetadataCommand.STEP);
+    }
+
+    @Test
     void aFailedCommandDoesNotHoldUpTheNext() throws InterruptedException {
         AtomicBoolean first = new AtomicBoolean(true);
         depose(command ->
@@ -87,7 +109,13 @@ class DepositionTest {
         LeaderWatch watch =
                 new LeaderWatch(
                         WITHOUT_REPLICAS, unused(ClusterController.class), survey, _ -> false);
-        new Deposition(WITHOUT_REPLICAS, () -> state, sender, survey, _ -> false, watch)
+        new Deposition(
+                        WITHOUT_REPLICAS,
+                        () -> state,
+                        sender,
+                        survey,
+                        node -> reconnected && node.equals(LOST),
+                        watch)
                 .depose(List.of(new LostNode(LOST, 1)));
     }
 
