@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "page",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures Hadron against Kafka, RabbitMQ and its targets, for almost two hours.",
+            "Measures Hadron against Kafka, RabbitMQ and its targets, for almost three hours.",
             "Saves the results after each pair, and writes docs/benchmarks/README.md, its chart, and the three figures of the README.",
             "Exits with 0 if no attempt failed, whether or not the targets are met."
         })

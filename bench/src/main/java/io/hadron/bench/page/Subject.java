@@ -16,12 +16,12 @@ enum Subject {
     CONSUME(
             "Consuming by a group, acks of batches",
             "MiB/s",
-            new Setup("RabbitMQ", 1, 25),
+            new Setup("RabbitMQ", 1, 300),
             new Bar.RatioAtLeast(1)),
     IDLE(
             "Broker's CPU, 10,000 idle connections",
             "% of a core",
-            new Setup("Kafka", 1, 63),
+            new Setup("Kafka", 1, 313),
             new Bar.RatioAtMost(1)),
     SYNCS(
             "Syncs for a handled record, at 100 a second",
