@@ -52,6 +52,9 @@ final class UnwrittenEntries {
     private @Nullable ShardTimer timer;
     private long timerNanos;
 
+    /** A snapshot may take long, so a borrowed turn leaves it to the shard's own thread. */
+    private boolean snapshotOwed;
+
     /**
      * @param flush asks for {@link #write} at the end of a turn
      */
@@ -81,28 +84,31 @@ final class UnwrittenEntries {
         patient &= urgency.patient;
     }
 
-    /** Appends the entries, unless they can wait. False if some are left. */
+    /**
+     * Appends the entries, unless they can wait. False if some are left. Awaited entries never
+     * wait: a single replica confirms the lock of a transaction at the end of this turn.
+     */
     boolean write() {
-        if (entries.isEmpty()) {
-            clear();
-            return true;
-        }
-        long leftMs = holdMs - TimeUnit.NANOSECONDS.toMillis(shard.nanoTime() - oldestNanos);
-        if (leftMs > 0) {
-            flushWithin(leftMs);
-            return false;
-        }
-        // A snapshot may take long, so it waits for a write on the shard's own thread.
-        if (shard.isBorrowed() && journal.isSnapshotDue()) {
-            shard.execute(flush);
-            return false;
+        if (!snapshotOwed) {
+            if (entries.isEmpty()) {
+                clear();
+                return true;
+            }
+            long leftMs = holdMs - TimeUnit.NANOSECONDS.toMillis(shard.nanoTime() - oldestNanos);
+            if (leftMs > 0) {
+                flushWithin(leftMs);
+                return false;
+            }
         }
         appendAll();
         clear();
-        if (shard.isBorrowed()) {
-            journal.countHeap();
-        } else {
+        if (!shard.isBorrowed()) {
             journal.takeSnapshotIfDue();
+        } else if (journal.isSnapshotDue()) {
+            snapshotOwed = true;
+            shard.execute(flush);
+        } else {
+            journal.countHeap();
         }
         return true;
     }
@@ -130,9 +136,7 @@ final class UnwrittenEntries {
 
     private void heldLongEnough() {
         timer = null;
-        if (!entries.isEmpty()) {
-            flush.run();
-        }
+        flush.run(); // also without entries: their effects still wait after appendAll
     }
 
     /** Appends entries as one record, or as several in the same write if one would be too large. */
@@ -150,5 +154,6 @@ final class UnwrittenEntries {
         entries.clear();
         holdMs = Urgency.EARLY.holdMs;
         patient = true;
+        snapshotOwed = false;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.log.ArrivalRoom;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.LogServices;
+import io.hadron.control.log.LogSizes;
 import io.hadron.control.log.PeerPort;
 import io.hadron.control.log.TermReports;
 import io.hadron.control.log.TestHost;
@@ -103,13 +104,27 @@ final class PartitionBench implements AutoCloseable {
                 term == 1,
                 LeaderHints.NONE,
                 StorageLimits.DEFAULT,
-                new Host(16 << 20, heapBytes, schema));
+                new Host(16 << 20, LogSizes.ofHeap(heapBytes), schema));
         lead(term);
     }
 
-    private record Host(long tailBytes, long heapBytes, MetadataView schema) {
+    PartitionBench(FakeDirectory known, LogSizes sizes) {
+        this(
+                new MemoryDisk(),
+                known,
+                true,
+                LeaderHints.NONE,
+                StorageLimits.DEFAULT,
+                new Host(16 << 20, sizes, MetadataState.genesis()));
+        lead(1);
+    }
+
+    private record Host(long tailBytes, LogSizes sizes, MetadataView schema) {
         Host(long tailBytes) {
-            this(tailBytes, Runtime.getRuntime().maxMemory(), MetadataState.genesis());
+            this(
+                    tailBytes,
+                    LogSizes.ofHeap(Runtime.getRuntime().maxMemory()),
+                    MetadataState.genesis());
         }
     }
 
@@ -149,7 +164,7 @@ final class PartitionBench implements AutoCloseable {
         TermReports reports = new AlwaysAccepted();
         LogServices logs =
                 new LogServices(
-                        TestHost.of(SELF, host.heapBytes),
+                        TestHost.of(SELF, host.sizes),
                         reports,
                         reader,
                         PeerPort.NONE,

@@ -15,11 +15,15 @@ public final class TestHost {
     }
 
     public static LogHost of(NodeId node, long heapBytes) {
+        return of(node, LogSizes.ofHeap(heapBytes));
+    }
+
+    public static LogHost of(NodeId node, LogSizes sizes) {
         return LogHost.of(
                 node,
                 InstantSource.system(),
                 () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE),
-                LogSizes.ofHeap(heapBytes));
+                sizes);
     }
 
     /** Opens a log from the shard's store. Only during a turn of the shard. */

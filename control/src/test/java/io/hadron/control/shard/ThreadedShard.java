@@ -15,6 +15,7 @@ public final class ThreadedShard extends Shard implements AutoCloseable {
     private final Consumer<Throwable> onDefect;
     private final Thread thread;
     private volatile boolean stopped;
+    private boolean borrowed;
 
     public ThreadedShard(String name, Store store, long tailBytes, Consumer<Throwable> onDefect) {
         super(store, tailBytes);
@@ -35,6 +36,19 @@ public final class ThreadedShard extends Shard implements AutoCloseable {
     @Override
     public void executeHere(Runnable task) {
         execute(task);
+    }
+
+    /** Runs a task as a borrowed turn, and ends that turn. Only on the shard's thread. */
+    public void borrow(Runnable task) {
+        borrowed = true;
+        task.run();
+        endTurn();
+        borrowed = false;
+    }
+
+    @Override
+    public boolean isBorrowed() {
+        return borrowed;
     }
 
     @Override
