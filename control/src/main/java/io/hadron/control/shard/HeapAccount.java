@@ -136,6 +136,10 @@ public final class HeapAccount {
         return partial ? 0 : (heapBytes - ReplicaCost.ofReplicas(replicas.get())) / 3 * 2 - used();
     }
 
+    public boolean isFullFor(long heapBytes, Use use) {
+        return !admits(heapBytes, use, 1);
+    }
+
     /** Tells whether a use may grow by these bytes. */
     public boolean admits(long heapBytes, Use use, long bytes) {
         return used(use) + bytes <= heapBytes / 16 || bytes <= free(heapBytes);

@@ -79,7 +79,7 @@ public final class PartitionHeap {
     }
 
     public boolean isFullFor(Use use) {
-        return !account.admits(heapBytes(), use, 0);
+        return account.isFullFor(heapBytes(), use);
     }
 
     void count() {
@@ -139,7 +139,10 @@ public final class PartitionHeap {
                                 + " fill their part of a heap of "
                                 + (heapBytes() >> 20)
                                 + " MiB")
-                .setAdvice(remedy + ", or raise HADRON_HEAP.")
+                .setAdvice(
+                        account.isPartial()
+                                ? "The node still opens its partitions. Try again when it is ready."
+                                : remedy + ", or raise HADRON_HEAP.")
                 .build();
     }
 

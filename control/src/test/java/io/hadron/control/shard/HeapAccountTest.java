@@ -17,6 +17,16 @@ class HeapAccountTest {
     }
 
     @Test
+    void aStartingNodeLimitsProducersToo() {
+        HeapAccount starting = new HeapAccount();
+        starting.add(Use.PRODUCERS, 65 << 20);
+        assertThat(starting.isFullFor(1 << 30, Use.PRODUCERS)).isFalse();
+        starting.setPartial(true);
+        assertThat(starting.isFullFor(1 << 30, Use.PRODUCERS)).isTrue();
+        assertThat(starting.isFullFor(1 << 30, Use.TRANSACTIONS)).isFalse();
+    }
+
+    @Test
     void largeLoadsTakeTurns() {
         HeapAccount loads = new HeapAccount();
         assertThat(loads.tryLoad(160, 11)).isTrue();
