@@ -1,13 +1,14 @@
 package io.hadron.control.node;
 
+import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
 import io.hadron.core.model.NodeId;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tells the logs of a shard that a node was connected or disconnected. Logs in use hear of it at
@@ -15,14 +16,21 @@ import java.util.Map;
  * thread only.
  */
 final class PeerChanges {
-    private record Round(boolean up, Iterator<ReplicaLog> logs) {}
+    private static final class Round {
+        private final SequencedSet<ReplicaLog> logs = new LinkedHashSet<>();
+        private final boolean up;
+
+        Round(boolean up) {
+            this.up = up;
+        }
+    }
 
     private final Shard shard;
     private final Partitions partitions;
     private final BackgroundPace pace;
 
     /** A later change of a node replaces the rest of its round. */
-    private final Map<NodeId, Round> rounds = new HashMap<>();
+    private final Map<NodeId, Round> rounds = new ConcurrentHashMap<>();
 
     PeerChanges(Shard shard, Partitions partitions, BackgroundPace pace) {
         this.shard = shard;
@@ -35,9 +43,33 @@ final class PeerChanges {
         shard.execute(() -> begin(peer, up));
     }
 
+    /**
+     * Ends the wait of a control group that a client asks for, and of its consumers. Thread-safe.
+     */
+    void hurry(long group) {
+        ReplicaLog log = rounds.isEmpty() ? null : partitions.log(group);
+        if (log != null && log.shard().equals(shard)) {
+            shard.execute(() -> {
+                catchUp(log);
+                ConsumerController consumers = partitions.consumersOf(group);
+                if (consumers != null) {
+                    catchUp(consumers.log());
+                }
+            });
+        }
+    }
+
+    private void catchUp(ReplicaLog log) {
+        rounds.forEach((peer, round) -> {
+            if (round.logs.remove(log)) {
+                log.peer(peer, round.up);
+            }
+        });
+    }
+
     private void begin(NodeId peer, boolean up) {
         List<ReplicaLog> logs = partitions.logs();
-        List<ReplicaLog> idle = new ArrayList<>();
+        Round round = new Round(up);
         for (ReplicaLog log : logs) {
             if (!log.shard().equals(shard)) {
                 continue;
@@ -45,24 +77,25 @@ final class PeerChanges {
             if (logs.size() <= pace.few() || log.isInUse()) {
                 log.peer(peer, up);
             } else {
-                idle.add(log);
+                round.logs.add(log);
             }
         }
-        Round round = new Round(up, idle.iterator());
+
         rounds.remove(peer);
-        if (!idle.isEmpty()) {
+        if (!round.logs.isEmpty()) {
             rounds.put(peer, round);
             // The logs in use get a head start, which grows with the flood of messages behind them.
-            shard.schedule(idle.size() / pace.slice() * pace.pauseMs(), () -> slice(peer, round));
+            shard.schedule(
+                    round.logs.size() / pace.slice() * pace.pauseMs(), () -> slice(peer, round));
         }
     }
 
     private void slice(NodeId peer, Round round) {
         if (round.equals(rounds.get(peer))) {
-            for (int i = 0; i < pace.slice() && round.logs().hasNext(); i++) {
-                round.logs().next().peer(peer, round.up());
+            for (int i = 0; i < pace.slice() && !round.logs.isEmpty(); i++) {
+                round.logs.removeFirst().peer(peer, round.up);
             }
-            if (round.logs().hasNext()) {
+            if (!round.logs.isEmpty()) {
                 pace.later(shard, () -> slice(peer, round));
             } else {
                 rounds.remove(peer);

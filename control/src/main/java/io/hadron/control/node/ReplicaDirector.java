@@ -117,6 +117,9 @@ public final class ReplicaDirector implements ControllerListener {
     }
 
     private void hurry(long group) {
+        for (int i = 0; i < peerChanges.size(); i++) {
+            peerChanges.get(i).hurry(group);
+        }
         DesignationQueue queue = busyQueue(group);
         if (queue != null) {
             queue.shard().execute(() -> queue.advance(group));

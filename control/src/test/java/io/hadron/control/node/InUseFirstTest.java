@@ -182,6 +182,21 @@ class InUseFirstTest {
     }
 
     @Test
+    void aRequestReconnectsAnIdlePartitionAtOnce() {
+        lead(0, LAST);
+        slices(PARTITIONS);
+        director.peerChanged(OTHER, true);
+        sent.clear();
+        shard.pass(0);
+
+        assertThat(partitions.partition(id(LAST))).isNotNull();
+        shard.pass(0);
+
+        assertThat(groupsThatSent(PeerMessage.FenceRequest.class))
+                .containsExactly(id(LAST), group(ControlGroupKind.SCC, LAST).id().value());
+    }
+
+    @Test
     void aChangeOfTheStreamReachesThoseThatWait() {
         run(apply("b", stream(2 << 20)));
         slices(PARTITIONS);

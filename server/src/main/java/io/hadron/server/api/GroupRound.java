@@ -5,7 +5,6 @@ import io.hadron.control.node.KnownLeaders;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -69,10 +68,7 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
 
         private <T> CompletableFuture<T> ask(
                 ControlGroup controller, BiConsumer<ConsumerController, Reply<T>> action) {
-            StreamController partition =
-                    partitions.partition(controller.stream(), controller.partition());
-            ConsumerController consumers =
-                    partition == null ? null : partitions.consumersOf(partition.log().group());
+            ConsumerController consumers = partitions.consumers(controller.id().value());
             if (!controller.leader().equals(self)) {
                 return CompletableFuture.failedFuture(
                         new RequestFailure(
@@ -81,14 +77,14 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
                                                 controller.id().value(),
                                                 "node " + controller.leader() + " leads it")));
             }
-            if (partition == null || consumers == null) {
+            if (consumers == null) {
                 return CompletableFuture.failedFuture(
                         new RequestFailure(
                                 ErrorCode.UNAVAILABLE,
                                 "partition " + controller.partition() + " is starting"));
             }
             return ShardCalls.ask(
-                    partition.shard(),
+                    consumers.partition().shard(),
                     reply -> {
                         if (consumers.isLeading()) {
                             action.accept(consumers, reply);
@@ -96,7 +92,7 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
                             reply.fail(
                                     Failures.of(
                                             ErrorCode.UNAVAILABLE,
-                                            partition.place() + " is starting"));
+                                            consumers.partition().place() + " is starting"));
                         }
                     });
         }
