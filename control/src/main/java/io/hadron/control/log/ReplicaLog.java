@@ -359,6 +359,11 @@ public final class ReplicaLog {
         return terms().isMarkedAt(endOffset());
     }
 
+    /** Returns true also while the leader still recovers. */
+    public boolean isLeader() {
+        return machine.isLeader();
+    }
+
     public boolean isServing() {
         return machine.isServing();
     }

@@ -234,6 +234,10 @@ public final class ReplicationMachine {
         return role() instanceof EstablishedLeader;
     }
 
+    public boolean isLeader() {
+        return role() instanceof LeadingRole;
+    }
+
     /** Whether the driver must pass {@link ReplicationInput.ReplicationTick}. */
     public boolean isRestless() {
         return role() instanceof ActiveRole active && active.isRestless();

@@ -91,10 +91,8 @@ record DirectedTraffic(
     @Override
     public CompletableFuture<Map<ControlGroupId, LogState>> survey(
             Collection<ControlGroupId> groups) {
-        if (heap.isPartial()) {
-            // The node still opens replicas and refuses some clients, so others should lead.
-            return CompletableFuture.completedFuture(Map.of());
-        }
+        // A node that still opens replicas refuses some clients, so it should lead no further ones.
+        boolean opening = heap.isPartial();
         Map<Shard, List<ReplicaLog>> byShard = new HashMap<>();
         for (ControlGroupId id : groups) {
             ReplicaLog log = partitions.log(id.value());
@@ -110,6 +108,9 @@ record DirectedTraffic(
             parts.add(part);
             shard.execute(() -> {
                 for (ReplicaLog log : logs) {
+                    if (opening && !log.isLeader()) {
+                        continue;
+                    }
                     LogSummary summary = log.summary();
                     found.put(
                             new ControlGroupId(log.group()),
