@@ -35,7 +35,7 @@ final class OwnGroups {
         MetadataView view = metadata.get();
         while (!missing.isEmpty()) {
             ControlGroup group = view.controlGroup(missing.element());
-            if (group != null && group.replicas().contains(self) && !isThere(group)) {
+            if (group != null && group.isHeldBy(self) && !isThere(group)) {
                 return false;
             }
             missing.remove();
