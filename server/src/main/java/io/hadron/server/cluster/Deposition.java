@@ -106,7 +106,10 @@ final class Deposition {
             if (away.isEmpty()) {
                 return;
             }
-            marked |= submit(new NodesLost(away, planned.leaders()), asked - begun);
+            marked |=
+                    submit(
+                            new NodesLost(away, ledBy(view, away, planned.leaders())),
+                            asked - begun);
         }
     }
 
@@ -119,6 +122,17 @@ final class Deposition {
         MetadataView now = metadata.get();
         return lost.stream()
                 .filter(node -> !connected.test(node.node()) && !(marked && isUp(now, node)))
+                .toList();
+    }
+
+    private static List<NewLeader> ledBy(
+            MetadataView view, List<LostNode> nodes, List<NewLeader> planned) {
+        List<NodeId> ids = nodes.stream().map(LostNode::node).toList();
+        return planned.stream()
+                .filter(next -> {
+                    ControlGroup group = view.controlGroup(next.group());
+                    return group != null && ids.contains(group.leader());
+                })
                 .toList();
     }
 

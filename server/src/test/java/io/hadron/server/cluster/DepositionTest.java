@@ -102,7 +102,24 @@ class DepositionTest {
         assertThat(led()).isEqualTo(MetadataCommand.STEP);
     }
 
+    @Test
+    void ofTwoLostNodesTheOneThatReconnectsKeepsItsPartitions() throws InterruptedException {
+        NodeId other = new NodeId(2);
+        reconnected = true;
+
+        depose(
+                List.of(new LostNode(LOST, 1), new LostNode(other, 1)),
+                command -> CompletableFuture.completedFuture(apply(command)));
+
+        assertThat(led()).isEqualTo(2_100);
+        assertThat(state.controlGroups()).noneMatch(group -> group.leader().equals(other));
+    }
+
     private void depose(CommandSender sender) throws InterruptedException {
+        depose(List.of(new LostNode(LOST, 1)), sender);
+    }
+
+    private void depose(List<LostNode> nodes, CommandSender sender) throws InterruptedException {
         LogSurvey survey =
                 new LogSurvey(
                         WITHOUT_REPLICAS, unused(PeerNetwork.class), unused(GroupTraffic.class));
@@ -116,7 +133,7 @@ class DepositionTest {
                         survey,
                         node -> reconnected && node.equals(LOST),
                         watch)
-                .depose(List.of(new LostNode(LOST, 1)));
+                .depose(nodes);
     }
 
     private SubmitResult apply(MetadataCommand command) {
