@@ -2,12 +2,9 @@ package io.hadron.bench.page;
 
 import io.hadron.bench.compare.HostInfo;
 import io.hadron.bench.compare.KafkaLauncher;
-import io.hadron.bench.compare.Pause;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.stream.Stream;
@@ -19,20 +16,8 @@ import java.util.stream.Stream;
  * @param trial whether times and sizes were reduced
  */
 record Origin(String date, String commit, String machine, boolean startCache, boolean trial) {
-    private static final Duration TRAINING = Duration.ofMinutes(5);
-
-    /**
-     * Waits for the training that follows a build, which would disturb a load and change the nodes
-     * between pairs.
-     */
     static Origin look(Path home, Path work, boolean trial) {
         Path caches = home.resolve("cli/target/dist/aot");
-        if (!trial && isTraining(caches)) {
-            System.err.println("waiting until the build has trained its start caches ...");
-            while (isTraining(caches)) {
-                Pause.ms(1000);
-            }
-        }
         HostInfo host = HostInfo.look(work);
         return new Origin(
                 LocalDate.now(ZoneOffset.UTC).toString(),
@@ -48,11 +33,6 @@ record Origin(String date, String commit, String machine, boolean startCache, bo
                 !"1".equals(System.getenv("HADRON_NO_AOT"))
                         && files(caches, "server-").findAny().isPresent(),
                 trial);
-    }
-
-    private static boolean isTraining(Path caches) {
-        long since = Instant.now().minus(TRAINING).toEpochMilli();
-        return files(caches, "making-").anyMatch(lock -> lock.lastModified() > since);
     }
 
     private static Stream<File> files(Path dir, String prefix) {
