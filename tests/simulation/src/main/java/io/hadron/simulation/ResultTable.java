@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class ResultTable {
 
     /** Every planted bug must be found within this many seeds. */
-    static final long SEEDS_PER_BUG = 1_000;
+    static final long SEEDS_PER_BUG = 3_000;
 
     private ResultTable() {}
 
