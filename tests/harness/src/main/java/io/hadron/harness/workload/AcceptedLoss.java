@@ -23,8 +23,11 @@ public final class AcceptedLoss {
      * @param before time of the recovery in microseconds, as {@link Recorder#now()}; later
      *     operations are not given up
      * @param border end offset of the copy from which the partition was restored
+     * @param fork first offset that was read in a term that the copy never saw. A former leader may
+     *     hold the records from there on uncommitted, and in another order
+     * @param copyTerm last term of the copy's records
      */
-    private record Forced(long term, long before, long border) {}
+    private record Forced(long term, long before, long border, long fork, long copyTerm) {}
 
     private final Map<String, Forced> forced = new HashMap<>();
     private long writes;
@@ -32,7 +35,9 @@ public final class AcceptedLoss {
 
     /** Notes a forced recovery of a partition. */
     public void forced(int partition, long term, long before) {
-        forced.put(WorkloadSpec.partition(partition), new Forced(term, before, Long.MAX_VALUE));
+        forced.put(
+                WorkloadSpec.partition(partition),
+                new Forced(term, before, Long.MAX_VALUE, Long.MAX_VALUE, term));
     }
 
     /** Returns the number of acknowledged writes given up. */
@@ -54,14 +59,17 @@ public final class AcceptedLoss {
             if (seen instanceof FinalPartition end) {
                 end.records().forEach(record -> kept.add(record.value()));
                 forced.computeIfPresent(
-                        end.partition(),
-                        (_, known) -> new Forced(known.term(), known.before(), border(end, known)));
+                        end.partition(), (_, known) -> located(known, end, history));
             }
         }
         var rest = new History();
         for (Observation seen : history.observations()) {
             if (seen instanceof Produced write && isGivenUp(write, kept)) {
-                writes++;
+                if (kept.contains(write.value())) {
+                    rest.add(unconfirmed(write));
+                } else {
+                    writes++;
+                }
             } else if (seen instanceof Read read && isGivenUp(read, kept)) {
                 reads++;
             } else {
@@ -71,28 +79,52 @@ public final class AcceptedLoss {
         return rest;
     }
 
-    private static long border(FinalPartition end, Forced known) {
-        return end.records().stream()
-                .filter(record -> record.term() < known.term())
-                .mapToLong(record -> record.offset() + 1)
-                .max()
-                .orElse(0);
+    private static Forced located(Forced known, FinalPartition end, History history) {
+        long border = 0;
+        long copyTerm = 0;
+        for (Observation.FinalRecord record : end.records()) {
+            if (record.term() < known.term()) {
+                border = record.offset() + 1;
+                copyTerm = record.term();
+            }
+        }
+        long fork = Long.MAX_VALUE;
+        for (Observation seen : history.observations()) {
+            if (seen instanceof Read read
+                    && read.partition().equals(end.partition())
+                    && read.term() > copyTerm
+                    && read.term() < known.term()) {
+                fork = Math.min(fork, read.offset());
+            }
+        }
+        return new Forced(known.term(), known.before(), border, fork, copyTerm);
+    }
+
+    private static Produced unconfirmed(Produced write) {
+        return new Produced(
+                write.sender(),
+                write.partition(),
+                write.value(),
+                write.mayBeLost(),
+                write.span(),
+                Outcome.INFO,
+                -1);
     }
 
     private boolean isGivenUp(Produced write, Set<String> kept) {
         Forced known = forced.get(write.partition());
         return known != null
                 && write.outcome() == Outcome.OK
-                && write.offset() >= known.border()
                 && write.span().end() < known.before()
-                && !kept.contains(write.value());
+                && (write.offset() >= known.fork()
+                        || (write.offset() >= known.border() && !kept.contains(write.value())));
     }
 
     private boolean isGivenUp(Read read, Set<String> kept) {
         Forced known = forced.get(read.partition());
         return known != null
-                && read.offset() >= known.border()
                 && read.term() < known.term()
-                && !kept.contains(read.value());
+                && (read.term() > known.copyTerm()
+                        || (read.offset() >= known.border() && !kept.contains(read.value())));
     }
 }

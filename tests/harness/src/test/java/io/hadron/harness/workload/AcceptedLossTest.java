@@ -34,6 +34,32 @@ class AcceptedLossTest {
     }
 
     @Test
+    void aFormerLeaderMayHoldTheRecordsOfALostTermAtOtherOffsets() {
+        written("a", 0, 10);
+        written("b", 2, 20);
+        written("c", 3, 30);
+        written("d", 4, 40);
+        seen("b", 2, 2);
+        atTheEnd(
+                new Observation.FinalRecord(0, 1, "a"),
+                new Observation.FinalRecord(1, 1, "b"),
+                new Observation.FinalRecord(2, 1, "c"));
+        loss.forced(0, 3, RECOVERED_AT);
+        assertThat(broken()).isEmpty();
+        assertThat(loss.writes()).isEqualTo(1);
+    }
+
+    @Test
+    void aLostTermExcusesNoEarlierRecord() {
+        written("a", 0, 10);
+        written("b", 2, 20);
+        seen("b", 2, 2);
+        atTheEnd(new Observation.FinalRecord(1, 1, "b"));
+        loss.forced(0, 3, RECOVERED_AT);
+        assertThat(broken()).contains(Rule.P1_NO_LOSS);
+    }
+
+    @Test
     void whatTheCopyHeldIsNot() {
         written("a", 0, 10);
         written("b", 1, 20);
