@@ -96,7 +96,7 @@ final class Page {
                 """
 
                 Figures are medians. A ratio is Hadron's figure divided by the peer's in the same pair, with the range of all pairs.
-                A row without a peer is measured once.
+                The first three rows have three pairs. A row without a range was measured once.
                 """);
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "page",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures Hadron against Kafka, RabbitMQ and its targets, for almost three hours.",
+            "Measures Hadron against Kafka, RabbitMQ and its targets, for about two hours.",
             "Saves the results after each pair, and writes docs/benchmarks/README.md, its chart, and the three figures of the README.",
             "Exits with 0 if no attempt failed, whether or not the targets are met."
         })
@@ -52,7 +52,10 @@ public final class PageCommand implements Callable<Integer> {
             description = "Measure nothing; write the page from the saved results.")
     boolean draw;
 
-    @Option(names = "--pairs", description = "Pairs of each row that has a peer (3; in a trial 1).")
+    @Option(
+            names = "--pairs",
+            description =
+                    "Pairs of each row that has a peer (3 for throughput, handler and latency; otherwise, and in a trial, 1).")
     @Nullable Integer pairs;
 
     @Option(

@@ -88,6 +88,6 @@ enum Subject {
 
     /** Returns the number of pairs, or of runs without a peer, that make the row complete. */
     int rounds() {
-        return hasPeer() ? 3 : 1;
+        return HEADLINES.contains(this) ? 3 : 1;
     }
 }
