@@ -87,9 +87,10 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
                 : batches.inFlight().silence(owner.stream(), partition, route);
     }
 
+    /** A search without records could end in a refusal that is outdated for the next record. */
     @Override
     public boolean needsLeader() {
-        return !batches.isIdle() || batches.numbering().isBroken();
+        return !batches.isIdle();
     }
 
     @Override
