@@ -12,11 +12,13 @@ import static org.awaitility.Awaitility.await;
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -211,5 +213,31 @@ class PublisherRetryTest {
         broker.onProduce = p -> OnProduce.APPLY;
         broker.knowsLeaders = true;
         assertThat(receipt.get().offset()).isEqualTo(1);
+    }
+
+    @Test
+    void anOldRefusalDoesNotFailTheNextRecord() {
+        List<Method> asked = new CopyOnWriteArrayList<>();
+        Publisher other = client.publisher("shop/orders");
+        other.publish(Event.record("k", "v"));
+        broker.refuse = m -> m == Method.WATCH_METADATA ? ErrorCode.FORBIDDEN : null;
+        Publisher publisher = client.publisher("shop/one");
+        publisher.publish(Event.record("k", "before"));
+
+        broker.refuse =
+                m -> {
+                    asked.add(m);
+                    return ErrorCode.FORBIDDEN;
+                };
+        assertThatThrownBy(() -> publisher.publish(Event.record("k", "refused")))
+                .isInstanceOf(HadronException.Unauthorized.class);
+        // The answer to the other publisher follows all requests that the refusal has caused.
+        assertThatThrownBy(() -> other.publish(Event.record("k", "v")))
+                .isInstanceOf(HadronException.Unauthorized.class);
+        assertThat(asked).doesNotContain(Method.METADATA, Method.ALLOCATE_PRODUCER);
+
+        broker.refuse = m -> null;
+        publisher.publish(Event.record("k", "after"));
+        assertThat(broker.values("shop/one", 0)).containsExactly("before", "after");
     }
 }
