@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
+import io.hadron.client.internal.publish.Burst;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Compression;
 import java.time.Duration;
@@ -276,5 +277,25 @@ class PublisherTest {
             assertThat(second.id()).isNotEmpty();
             assertThat(second.source()).isEqualTo("hadron-java");
         }
+    }
+
+    @Test
+    void aBurstIsOneBatch() {
+        Publisher publisher =
+                client.publisher(
+                        "shop/one",
+                        PublisherOptions.defaults().withBatchDelay(Duration.ofSeconds(20)));
+        Publisher other = client.publisher("shop/orders");
+        List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
+        Burst.run(
+                publisher,
+                () -> {
+                    for (int i = 0; i < 10; i++) {
+                        receipts.add(publisher.publishAsync(Event.record(null, "" + i)));
+                        other.publish(Event.record(null, "gives the event loop a turn"));
+                    }
+                });
+        assertOffsets(receipts, 0);
+        assertThat(broker.batches("shop/one", 0)).isOne();
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class SendLoop {
     private final BatchClock clock;
     private final SendPace pace;
     private final AtomicBoolean woken = new AtomicBoolean();
+    private final AtomicInteger bursts = new AtomicInteger();
     private final ConcurrentLinkedQueue<PartitionSender> signalled = new ConcurrentLinkedQueue<>();
     private final List<PartitionSender> active = new ArrayList<>();
     private final Repacking repacking;
@@ -137,6 +139,16 @@ final class SendLoop {
                 .thenApply(r -> new ProducerIdentity(r.getProducerId(), (short) r.getEpoch()));
     }
 
+    /** Sends no batch before it is full or due, while the code runs. Any thread. */
+    void burst(Runnable publishing) {
+        bursts.incrementAndGet();
+        try {
+            publishing.run();
+        } finally {
+            bursts.decrementAndGet();
+        }
+    }
+
     /** Makes the event loop check a partition now. Any thread. */
     void signal(PartitionSender sender) {
         signalled.add(sender);
@@ -225,11 +237,10 @@ final class SendLoop {
             return Long.MAX_VALUE;
         }
         long opened = sender.queue().openedNanos();
-
+        boolean idle = sender.nothingInFlight() && bursts.get() == 0;
         return opened == Long.MIN_VALUE
                 ? Long.MAX_VALUE
-                : clock.untilDue(
-                        now, opened, sender.nothingInFlight(), pace.notBeforeNanos(overlaps));
+                : clock.untilDue(now, opened, idle, pace.notBeforeNanos(overlaps));
     }
 
     /**

@@ -264,6 +264,11 @@ public final class StreamPublisher implements Publisher {
         Calls.await(flushAsync());
     }
 
+    void burst(Runnable publishing) {
+        loop.burst(publishing);
+        var unused = flushAsync();
+    }
+
     private CompletableFuture<Void> flushAsync() {
         return CompletableFuture.supplyAsync(loop::flush, loop.lane().loop())
                 .thenCompose(flushed -> flushed);

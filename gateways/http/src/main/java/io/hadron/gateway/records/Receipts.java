@@ -7,6 +7,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.Receipt;
 import io.hadron.client.ReceiptCallback;
+import io.hadron.client.internal.publish.Burst;
 import io.hadron.gateway.route.Answer;
 import io.hadron.operations.Json;
 import io.hadron.operations.LazyJson;
@@ -55,6 +56,17 @@ final class Receipts {
 
     /** Sends records until one fails, and waits for the results of all that were sent. */
     void publish(Publisher publisher, Upload upload) throws InterruptedException {
+        if (upload.count() == 1) {
+            send(publisher, upload);
+        } else {
+            Burst.run(publisher, () -> send(publisher, upload));
+        }
+        if (unfinished.decrementAndGet() > 0) {
+            finished.await();
+        }
+    }
+
+    private void send(Publisher publisher, Upload upload) {
         upload.forEach((number, event) -> {
             window.acquireUninterruptibly();
             unfinished.incrementAndGet();
@@ -72,10 +84,6 @@ final class Receipts {
             }
             return failure == null;
         });
-        if (unfinished.decrementAndGet() > 0) {
-            var _ = publisher.async().flush();
-            finished.await();
-        }
     }
 
     private final class Result implements ReceiptCallback {
