@@ -3,6 +3,8 @@ package io.hadron.client.internal.publish;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.ReceiptCallback;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
@@ -73,11 +75,24 @@ final class Batch {
      */
     Batch(int batchBytes, int recordBytes, BatchCodec codec) {
         capacity = HEADROOM + batchBytes;
-        memory =
-                Unpooled.directBuffer(
-                        Math.min(capacity, Math.max(FIRST_BYTES, HEADROOM + recordBytes)));
+        memory = allocate(Math.min(capacity, Math.max(FIRST_BYTES, HEADROOM + recordBytes)));
         bytes = memory.nioBuffer(0, memory.capacity());
         builder = new BatchBuilder(codec);
+    }
+
+    private static ByteBuf allocate(int size) {
+        try {
+            return Unpooled.directBuffer(size);
+        } catch (OutOfMemoryError e) {
+            String problem = "the JVM has no direct memory for a batch of " + size + " bytes";
+            throw HadronException.of(
+                    Failures.of(ErrorCode.BACKPRESSURE, HadronException.Outcome.DEFINITE, problem)
+                            .fault()
+                            .withAdvice(
+                                    "Raise -XX:MaxDirectMemorySize, or lower bufferBytes. With"
+                                            + " -XX:+DisableExplicitGC, add --enable-native-access=ALL-UNNAMED."),
+                    e);
+        }
     }
 
     /** The time of the last record, or of an earlier one if the batch has many. */
@@ -85,9 +100,9 @@ final class Batch {
         return filledNanos;
     }
 
-    /** Returns the size that the memory may reach. */
+    /** Returns the size that the batch may reach, without the head of its frame. */
     int capacity() {
-        return capacity;
+        return capacity - HEADROOM;
     }
 
     int allocatedBytes() {
@@ -107,9 +122,7 @@ final class Batch {
         if (size == capacity) {
             return false;
         }
-        ByteBuf larger =
-                Unpooled.directBuffer(
-                        size < DOUBLING_BYTES ? Math.min(2 * size, capacity) : capacity);
+        ByteBuf larger = allocate(size < DOUBLING_BYTES ? Math.min(2 * size, capacity) : capacity);
         bytes = larger.nioBuffer(0, larger.capacity());
         builder.moveTo(bytes.position(HEADROOM));
         memory.release();

@@ -120,15 +120,15 @@ final class BatchMemory {
     }
 
     private boolean fits(int size) {
-        return isOversize(size) ? oversizeBytes == 0 : usedBytes + size + Batch.HEADROOM <= limit;
+        return isOversize(size) ? oversizeBytes == 0 : usedBytes + size <= limit;
     }
 
     private boolean isOversize(int size) {
-        return (long) size + Batch.HEADROOM > limit;
+        return size > limit;
     }
 
     private void trim(int size) {
-        while (usedBytes + freeBytes + size + Batch.HEADROOM > limit && !free.isEmpty()) {
+        while (usedBytes + freeBytes + size > limit && !free.isEmpty()) {
             Batch batch = free.pollFirst();
             freeBytes -= batch.capacity();
             batch.free();
@@ -160,12 +160,12 @@ final class BatchMemory {
     void give(Batch batch) {
         lock.lock();
         try {
-            if (isOversize(batch.capacity() - Batch.HEADROOM)) {
+            if (isOversize(batch.capacity())) {
                 oversizeBytes -= batch.capacity();
             } else {
                 usedBytes -= batch.capacity();
             }
-            boolean usual = batch.capacity() == batchBytes + Batch.HEADROOM;
+            boolean usual = batch.capacity() == batchBytes;
             if (closed || !usual || !batch.isAlone()) {
                 batch.free();
             } else {

@@ -1,8 +1,11 @@
 package io.hadron.client.internal.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.Event;
+import io.hadron.client.HadronException;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.Compression;
@@ -53,6 +56,27 @@ class BatchMemoryTest {
         timers.remove().run();
         assertThat(timers).isEmpty();
         assertThat(send(100)).isEqualTo(1 << 10);
+    }
+
+    @Test
+    void theSmallestBufferHoldsTwoBatches() {
+        BatchMemory smallest = new BatchMemory(BATCH_BYTES, 2 * BATCH_BYTES, codec, timers::add);
+        List<Batch> taken = Arrays.asList(smallest.tryTake(0), smallest.tryTake(0));
+        assertThat(taken).doesNotContainNull();
+        assertThat(smallest.tryTake(0)).isNull();
+        taken.forEach(smallest::give);
+        assertThat(smallest.usedBytes()).isZero();
+        smallest.close();
+    }
+
+    @Test
+    void lackOfDirectMemoryIsADefiniteRefusal() {
+        int bytes = Integer.MAX_VALUE - (1 << 20);
+        assumeTrue(Runtime.getRuntime().maxMemory() < bytes, "needs a heap below 2 GiB");
+        HadronException refusal = assertThrows(HadronException.class, () -> memory.tryTake(bytes));
+        assertThat(refusal).hasMessageContaining("MaxDirectMemorySize");
+        assertThat(refusal.outcome()).isEqualTo(HadronException.Outcome.DEFINITE);
+        assertThat(memory.usedBytes()).isZero();
     }
 
     /** Returns the memory of the batch. */
