@@ -30,6 +30,7 @@ final class GatedHandler implements RequestHandler {
             EnumSet.of(
                     Method.METADATA,
                     Method.WATCH_METADATA,
+                    Method.GET, // a subscription with createGroup() first looks for its group
                     Method.AUTHENTICATE,
                     Method.ALLOCATE_PRODUCER,
                     Method.PRODUCE,

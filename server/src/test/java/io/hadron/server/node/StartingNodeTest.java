@@ -59,6 +59,7 @@ class StartingNodeTest {
             assertThat(askStatus(server, "unknown")).isEqualTo(ErrorCode.NOT_READY);
             assertThat(ask(server, "known", Method.FETCH)).isEqualTo(ErrorCode.NOT_READY);
             gate.openForPartitions();
+            assertThat(ask(server, "known", Method.GET)).isEqualTo(PASSED);
             assertThat(ask(server, "known", Method.FETCH)).isEqualTo(PASSED);
             assertThat(ask(server, "unknown", Method.FETCH)).isEqualTo(ErrorCode.NOT_READY);
             for (Method ofAll :
