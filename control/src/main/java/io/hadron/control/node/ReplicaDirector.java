@@ -3,13 +3,8 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.ConsumerServices;
 import io.hadron.control.consumer.GroupDirectory;
-import io.hadron.control.log.Arrivals;
-import io.hadron.control.log.MalformedMessageException;
-import io.hadron.control.log.PeerPayload;
-import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.node.ReplicaLifecycle.Told;
 import io.hadron.control.schedule.ScheduleDriver;
-import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
@@ -24,18 +19,14 @@ import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
-import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.StopReason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,14 +41,12 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaDirector implements ControllerListener {
 
     private final NodeId self;
-    private final List<DesignationQueue> queues = new ArrayList<>();
-    private final List<PeerChanges> peerChanges = new ArrayList<>();
+    private final ShardQueues queues;
     private final BackgroundPace pace;
     private final Partitions partitions;
     private final StreamClock clock;
     private final ReplicaPurges purges;
     private final ReplicaLifecycle replicas;
-    private final Map<Long, DesignationQueue> places = new ConcurrentHashMap<>();
 
     private volatile long awaited = Long.MAX_VALUE;
     private volatile boolean registered;
@@ -79,12 +68,8 @@ public final class ReplicaDirector implements ControllerListener {
         this.replicas =
                 new ReplicaLifecycle(
                         partitions, directory, streamServices, consumerServices, purges);
-        for (Shard shard : shards) {
-            queues.add(
-                    new DesignationQueue(shard, partitions, replicas, streamServices.logs(), pace));
-            peerChanges.add(new PeerChanges(shard, partitions, pace));
-        }
-        partitions.onDemand(this::hurry);
+        this.queues = new ShardQueues(shards, partitions, replicas, streamServices.logs(), pace);
+        partitions.onDemand(queues::hurry);
     }
 
     /**
@@ -101,29 +86,9 @@ public final class ReplicaDirector implements ControllerListener {
         return registered;
     }
 
-    /** Returns true if designations wait for their turn. Thread-safe. */
-    public boolean isBusy() {
-        for (int i = 0; i < queues.size(); i++) {
-            if (queues.get(i).isBusy()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns the queue in which a designation of the group may wait, or null. */
-    private @Nullable DesignationQueue busyQueue(long group) {
-        return isBusy() ? places.get(group) : null;
-    }
-
-    private void hurry(long group) {
-        for (int i = 0; i < peerChanges.size(); i++) {
-            peerChanges.get(i).hurry(group);
-        }
-        DesignationQueue queue = busyQueue(group);
-        if (queue != null) {
-            queue.shard().execute(() -> queue.advance(group));
-        }
+    /** Returns the entrance for messages and connections of other nodes. */
+    public ShardQueues queues() {
+        return queues;
     }
 
     @Override
@@ -213,7 +178,7 @@ public final class ReplicaDirector implements ControllerListener {
 
     private ScheduleDriver scheduleDriver(ControlGroup group) {
         return new ScheduleDriver(
-                queueOf(group).shard(),
+                queues.of(group).shard(),
                 clock,
                 () -> Optional.ofNullable(partitions.partition(group.id().value())));
     }
@@ -239,8 +204,7 @@ public final class ReplicaDirector implements ControllerListener {
             if (stream == null || partition == null) {
                 continue;
             }
-            DesignationQueue queue = queueOf(group);
-            places.put(group.id().value(), queue);
+            DesignationQueue queue = queues.place(group);
             Told told =
                     new Told(
                             group,
@@ -261,7 +225,7 @@ public final class ReplicaDirector implements ControllerListener {
         if (group == null || !group.isHeldBy(self) || self.equals(group.leader())) {
             return;
         }
-        DesignationQueue queue = queueOf(group);
+        DesignationQueue queue = queues.of(group);
         queue.shard().execute(() -> queue.established(group));
     }
 
@@ -281,54 +245,9 @@ public final class ReplicaDirector implements ControllerListener {
         return state.controlGroup(ControlGroupKind.SCC, partition.stream(), partition.partition());
     }
 
-    private DesignationQueue queueOf(ControlGroup group) {
-        int hash = Long.hashCode(group.stream().value() * 31 + group.partition());
-        return queues.get(Math.floorMod(hash, queues.size()));
-    }
-
-    // ------------------------------------------------------------------ peers
-
-    /**
-     * Passes a message of another node to the group's log, and takes over its payload. Messages for
-     * groups that are not designated here are dropped; the sender repeats them. Called on the
-     * connection's thread.
-     *
-     * @throws MalformedMessageException if the payload does not match the message; the connection
-     *     should be closed
-     */
-    public void received(NodeId from, long group, PeerMessage message, @Nullable Payload bytes)
-            throws MalformedMessageException {
-        DesignationQueue queue = busyQueue(group);
-        if (queue != null) {
-            PeerPayload checked = Arrivals.check(message, bytes);
-            queue.shard().execute(() -> queue.received(from, group, message, checked));
-            return;
-        }
-        ReplicaLog log = partitions.log(group);
-        if (log == null) {
-            if (bytes != null) {
-                bytes.release();
-            }
-            return;
-        }
-        PeerPayload payload = Arrivals.check(message, bytes);
-        Runnable task = () -> log.received(from, message, payload);
-        if (payload instanceof PeerPayload.Records) {
-            log.shard().executeHere(task);
-        } else {
-            log.shard()
-                    .execute(task); // may read from disk, so it must run on the shard's own thread
-        }
-    }
-
-    /** Reports that a node was connected, reconnected or disconnected. Thread-safe. */
-    public void peerChanged(NodeId peer, boolean up) {
-        peerChanges.forEach(changes -> changes.changed(peer, up));
-    }
-
     private void streamChanged(MetadataView state, StreamInfo stream) {
         for (ControlGroup group : state.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
-            DesignationQueue queue = queueOf(group);
+            DesignationQueue queue = queues.of(group);
             // Sent to the shard even if the partition is not open: it may be about to open.
             queue.shard()
                     .execute(() -> {
@@ -391,8 +310,7 @@ public final class ReplicaDirector implements ControllerListener {
         for (Tombstone.Purge purge : purges.mine(all)) {
             long group = purge.controlGroup().value();
             // Uses the assigned shard even if the group is not open: it may be about to open.
-            DesignationQueue queue =
-                    Objects.requireNonNullElse(places.remove(group), queues.getFirst());
+            DesignationQueue queue = queues.remove(group);
             queue.shard()
                     .execute(() -> {
                         queue.advance(group);
@@ -414,7 +332,7 @@ public final class ReplicaDirector implements ControllerListener {
     /** Closes all groups, because the node is stopping. */
     public void close() {
         partitions.schedules().close();
-        queues.forEach(queue -> queue.shard().execute(queue::clear));
+        queues.clear();
         for (StreamController partition : List.copyOf(partitions.all())) {
             long group = partition.log().group();
             partition.shard().execute(() -> replicas.close(group, StopReason.SHUTDOWN));

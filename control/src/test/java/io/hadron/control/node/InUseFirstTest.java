@@ -92,7 +92,7 @@ class InUseFirstTest {
         assertThat(open()).containsExactly(0, 1);
         slices(PARTITIONS - 2);
         assertThat(partitions.logs()).hasSize(2 * PARTITIONS);
-        assertThat(director.isBusy()).isFalse();
+        assertThat(director.queues().isBusy()).isFalse();
     }
 
     @Test
@@ -106,8 +106,9 @@ class InUseFirstTest {
 
     @Test
     void aLeaderGetsNoAnswerBeforeTheReplicaIsOpenAndNeedNotAskAgain() throws Exception {
-        director.received(
-                OTHER, id(LAST), new PeerMessage.FenceRequest(data(LAST).term(), 1), null);
+        director.queues()
+                .received(
+                        OTHER, id(LAST), new PeerMessage.FenceRequest(data(LAST).term(), 1), null);
         shard.pass(0);
         assertThat(sent).isEmpty();
         slices(1);
@@ -118,14 +119,19 @@ class InUseFirstTest {
     @Test
     void theQuestionsOfOneLeaderDoNotHoldUpThoseOfAnother() throws Exception {
         for (int index = 0; index < LAST; index++) {
-            director.received(
-                    OTHER, id(index), new PeerMessage.FenceRequest(data(index).term(), 1), null);
+            director.queues()
+                    .received(
+                            OTHER,
+                            id(index),
+                            new PeerMessage.FenceRequest(data(index).term(), 1),
+                            null);
         }
-        director.received(
-                new NodeId(3),
-                id(LAST),
-                new PeerMessage.FenceRequest(data(LAST).term() + 1, 1),
-                null);
+        director.queues()
+                .received(
+                        new NodeId(3),
+                        id(LAST),
+                        new PeerMessage.FenceRequest(data(LAST).term() + 1, 1),
+                        null);
         slices(1);
         assertThat(open()).containsExactly(0, LAST);
     }
@@ -133,7 +139,7 @@ class InUseFirstTest {
     @Test
     void aReplicaOpensInItsNewestTerm() throws Exception {
         long old = data(LAST).term();
-        director.received(OTHER, id(LAST), new PeerMessage.FenceRequest(old, 1), null);
+        director.queues().received(OTHER, id(LAST), new PeerMessage.FenceRequest(old, 1), null);
         lead(LAST);
         assertThat(groupsThatSent(PeerMessage.Report.class)).isEmpty();
         assertThat(groupsThatSent(PeerMessage.TermRefused.class)).containsExactly(id(LAST));
@@ -173,8 +179,8 @@ class InUseFirstTest {
         slices(1);
 
         sent.clear();
-        director.peerChanged(OTHER, false);
-        director.peerChanged(OTHER, true);
+        director.queues().peerChanged(OTHER, false);
+        director.queues().peerChanged(OTHER, true);
         shard.pass(0);
         assertThat(groupsThatSent(PeerMessage.FenceRequest.class)).containsExactly(id(LAST));
         slices(4 * PARTITIONS);
@@ -185,7 +191,7 @@ class InUseFirstTest {
     void aRequestReconnectsAnIdlePartitionAtOnce() {
         lead(0, LAST);
         slices(PARTITIONS);
-        director.peerChanged(OTHER, true);
+        director.queues().peerChanged(OTHER, true);
         sent.clear();
         shard.pass(0);
 

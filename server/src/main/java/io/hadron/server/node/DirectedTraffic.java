@@ -39,7 +39,7 @@ record DirectedTraffic(
     public void received(NodeId from, long group, PeerMessage message, @Nullable Payload bytes)
             throws FrameException {
         try {
-            director.received(from, group, message, bytes);
+            director.queues().received(from, group, message, bytes);
         } catch (MalformedMessageException e) {
             throw new FrameException("control group " + group + ": " + e.getMessage());
         }
@@ -55,7 +55,7 @@ record DirectedTraffic(
 
     @Override
     public void peerChanged(NodeId peer, boolean up) {
-        director.peerChanged(peer, up);
+        director.queues().peerChanged(peer, up);
     }
 
     @Override

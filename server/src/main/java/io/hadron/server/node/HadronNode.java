@@ -310,7 +310,7 @@ public final class HadronNode implements AutoCloseable {
     private void awaitPartitions(NodeIdentity identity, HostedGroups groups, GatedHandler gate)
             throws NodeStartException, InterruptedException {
         waitsFor("partitions");
-        if (groups.director().isBusy()) {
+        if (groups.director().queues().isBusy()) {
             groups.heap().setPartial(true);
             gate.openForPartitions();
         }

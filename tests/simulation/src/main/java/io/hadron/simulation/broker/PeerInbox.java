@@ -77,7 +77,7 @@ final class PeerInbox {
         Payload payload =
                 bytes == null ? null : broker.buffers().own(ByteBuffer.wrap(bytes.clone()));
         try {
-            broker.director().received(from, group, heardMessage, payload);
+            broker.director().queues().received(from, group, heardMessage, payload);
         } catch (MalformedMessageException e) {
             throw new IllegalStateException(e);
         }
@@ -113,6 +113,6 @@ final class PeerInbox {
         if (!up) {
             couriers.down(peer);
         }
-        broker.director().peerChanged(peer, up);
+        broker.director().queues().peerChanged(peer, up);
     }
 }
