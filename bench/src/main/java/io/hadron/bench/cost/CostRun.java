@@ -122,14 +122,19 @@ public final class CostRun implements AutoCloseable {
         try (IdleConnections connections =
                 IdleClients.open(cluster, subject.protocol(), subject.tls(), CONNECTIONS)) {
             Thread.sleep(BEAT);
-            // The other paths have no cycle, and a node closes idle HTTP connections after 90 s.
-            load =
-                    subject.protocol() == Protocol.NATIVE
-                            ? meter.watch(1, BEAT.multipliedBy(BEATS_IN_CYCLE), CONNECTIONS)
-                            : meter.watch(5, TIMER_PERIOD, CONNECTIONS);
+            load = watchIdle(meter, subject, CONNECTIONS);
             connections.check();
         }
-        return row(subject, load, meter.watch(3, TIMER_PERIOD, 0), 0);
+        return row(subject, load, watchIdle(meter, subject, 0), 0);
+    }
+
+    /** The node at rest is watched in the same way, so that its rare work cancels out. */
+    private static List<Slice> watchIdle(Meter meter, Case subject, int connections)
+            throws Exception {
+        // The other paths have no cycle, and a node closes idle HTTP connections after 90 s.
+        return subject.protocol() == Protocol.NATIVE
+                ? meter.watch(1, BEAT.multipliedBy(BEATS_IN_CYCLE), connections)
+                : meter.watch(5, TIMER_PERIOD, connections);
     }
 
     private CostRow row(Case subject, List<Slice> load, List<Slice> rest, double late) {

@@ -56,6 +56,8 @@ record Plan(Path root, Path parent, int nodes, int seconds, boolean brief) {
                         instruments.jvmFlag()));
         // Without this, the JVM generates classes after the 127th call of each method handle.
         flags.add("-Djava.lang.invoke.MethodHandle.CUSTOMIZE_THRESHOLD=-1");
+        // The detector allocates a stack trace for buffers that it picks at random.
+        flags.add("-Dio.netty.leakDetection.level=disabled");
         // The class archive of the tests fits only wide headers.
         flags.add(brief ? "-XX:-UseCompactObjectHeaders" : "-XX:CompileThresholdScaling=0.25");
         return flags;

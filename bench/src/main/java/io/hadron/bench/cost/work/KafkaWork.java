@@ -76,6 +76,7 @@ record KafkaWork(Scene scene, Door door) {
     /** Returns a producer whose batches end only with a flush. */
     private KafkaProducer<byte[], byte[]> producer(Map<String, Object> config) {
         config.put("linger.ms", 60_000);
+        config.put("send.buffer.bytes", -1); // a small buffer would cut a batch at random
         config.put("batch.size", 2 * Unit.BATCH.payloadBytes());
         return scene.own(
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer()));
