@@ -49,9 +49,7 @@ public final class ManyPartitions {
                     "s",
                     new Bar.None(),
                     seconds(() -> MANY.create(client)));
-            // Moving leaders keep the processor time high and level, which would pass for rest.
-            ManyStreams.await("rest", () -> IdleCluster.sample(broker) < BUSY_PERCENT);
-            IdleCluster.settle(() -> IdleCluster.sample(broker));
+            awaitRest(broker);
             rows.add(
                     new Row(
                             "partitions-idle",
@@ -89,8 +87,15 @@ public final class ManyPartitions {
         try (Broker broker = launcher.start(dir, true);
                 HadronClient client = ManyStreams.connect(broker.url())) {
             streams.create(client);
+            awaitRest(broker);
             return killLast(client, streams, broker, node -> launcher.restart(dir, node));
         }
+    }
+
+    private static void awaitRest(Broker broker) {
+        // Moving leaders keep the processor time high and level, which would pass for rest.
+        ManyStreams.await("rest", () -> IdleCluster.sample(broker) < BUSY_PERCENT);
+        IdleCluster.settle(() -> IdleCluster.sample(broker));
     }
 
     private static KilledNode.Times killLast(

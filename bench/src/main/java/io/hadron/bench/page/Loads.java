@@ -25,7 +25,7 @@ record Loads(Path home, Workspace workspace, boolean trial) implements Campaign.
     @Override
     public Run run(Subject subject, boolean peer, int seconds) {
         Duration limit =
-                subject == Subject.RESTART ? SLACK.multipliedBy(3) : SLACK.plusSeconds(seconds);
+                subject == Subject.RESTART ? SLACK.multipliedBy(5) : SLACK.plusSeconds(seconds);
         return workspace.run(subject.id(), limit, dir -> measure(subject, peer, seconds, dir));
     }
 
@@ -44,7 +44,9 @@ record Loads(Path home, Workspace workspace, boolean trial) implements Campaign.
             case HANDLER -> sustain.apply("handle --rate 3300");
             case LATENCY -> sustain.apply("produce --one-by-one --linger 0ms");
             case CONSUME ->
-                    sustain.apply("consume --records " + Math.min(1_000_000, seconds * 40_000));
+                    sustain.apply(
+                            "consume --time-limit 180s --records "
+                                    + Math.min(1_000_000, seconds * 40_000));
             case IDLE -> sustain.apply("idle --connections 10000");
             case SYNCS -> Run.alone(CostRun.syncsOfHandledRecord(script, dir));
             case MEMORY -> Run.alone(ClientMemory.directBytes(script, dir) / 1024);
