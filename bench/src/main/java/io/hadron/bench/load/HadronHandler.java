@@ -3,7 +3,6 @@ package io.hadron.bench.load;
 import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,12 +15,7 @@ record HadronHandler(Consumer consumer, AckMode ack, int max) implements Receive
         if (deliveries.isEmpty()) {
             return 0;
         }
-        for (Delivery delivery : deliveries) {
-            ByteBuffer value = delivery.valueBuffer();
-            if (value != null) {
-                sink.accept(delivery.partition(), delivery.offset(), value);
-            }
-        }
+        HadronReceiver.pass(deliveries, sink);
         switch (ack) {
             case BATCH -> batch.ackAll();
             case EACH -> deliveries.forEach(Delivery::ack);

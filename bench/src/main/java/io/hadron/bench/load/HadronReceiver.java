@@ -32,18 +32,22 @@ final class HadronReceiver implements Receiver {
         if (deliveries.isEmpty()) {
             return 0;
         }
-        for (Delivery delivery : deliveries) {
-            ByteBuffer value = delivery.valueBuffer();
-            if (value != null) {
-                sink.accept(delivery.partition(), delivery.offset(), value);
-            }
-        }
+        pass(deliveries, sink);
         switch (ack) {
             case BATCH -> acks.add(batch.ackAllAsync());
             case EACH -> ackEach(deliveries);
         }
         trim();
         return deliveries.size();
+    }
+
+    static void pass(List<Delivery> deliveries, RecordSink sink) {
+        for (Delivery delivery : deliveries) {
+            ByteBuffer value = delivery.valueBuffer();
+            if (value != null) {
+                sink.accept(delivery.partition(), delivery.offset(), value);
+            }
+        }
     }
 
     /** Acks are sent in the order of the calls, so the last one confirms all earlier ones. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.server.certs.CertificateFolder;
-import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.node.HadronNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,22 +25,12 @@ class IdleConnectionsTest {
         certs.create(List.of("localhost"), List.of("bench"));
         Map<String, String> settings =
                 Map.ofEntries(
-                        Map.entry("HADRON_NODE_DATA", dir.resolve("data").toString()),
-                        Map.entry("HADRON_LISTEN_HOST", "127.0.0.1"),
-                        Map.entry("HADRON_LISTEN_PORT", "0"),
-                        Map.entry("HADRON_ADMIN_PORT", "0"),
-                        Map.entry("HADRON_CONTROLLER_PORT", "0"),
                         Map.entry("HADRON_NETWORK_HEARTBEAT", "30s"),
-                        Map.entry("HADRON_NETWORK_HANDSHAKE_TIMEOUT", "1m"),
                         Map.entry("HADRON_SECURITY_MODE", "required"),
-                        Map.entry(
-                                "HADRON_LISTEN_TLS_CERTIFICATE",
-                                certs.nodeCertificate("localhost").toString()),
-                        Map.entry("HADRON_LISTEN_TLS_KEY", certs.nodeKey("localhost").toString()),
                         Map.entry("HADRON_LISTEN_TLS_AUTHORITIES", certs.authority().toString()),
                         Map.entry("HADRON_LISTEN_TLS_CLIENTS", "required"));
         IdleConnections idle;
-        try (HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
+        try (HadronNode node = TlsNode.start(dir.resolve("data"), certs, settings)) {
             Path token = dir.resolve("data/admin-token");
             await().atMost(PATIENCE).until(() -> Files.exists(token));
 

@@ -2,8 +2,8 @@ package io.hadron.bench.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.bench.load.TlsNode;
 import io.hadron.server.certs.CertificateFolder;
-import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.node.HadronNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,19 +23,7 @@ class ClientMemoryTest {
     void smallRecordsTakeAtMost256KiB(@TempDir Path dir) throws Exception {
         CertificateFolder certs = new CertificateFolder(dir.resolve("certs"));
         certs.create(List.of("localhost"), List.of());
-        Map<String, String> settings =
-                Map.ofEntries(
-                        Map.entry("HADRON_NODE_DATA", dir.resolve("data").toString()),
-                        Map.entry("HADRON_LISTEN_HOST", "127.0.0.1"),
-                        Map.entry("HADRON_LISTEN_PORT", "0"),
-                        Map.entry("HADRON_ADMIN_PORT", "0"),
-                        Map.entry("HADRON_CONTROLLER_PORT", "0"),
-                        Map.entry("HADRON_NETWORK_HANDSHAKE_TIMEOUT", "1m"),
-                        Map.entry(
-                                "HADRON_LISTEN_TLS_CERTIFICATE",
-                                certs.nodeCertificate("localhost").toString()),
-                        Map.entry("HADRON_LISTEN_TLS_KEY", certs.nodeKey("localhost").toString()));
-        try (HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
+        try (HadronNode node = TlsNode.start(dir.resolve("data"), certs, Map.of())) {
             String address = "127.0.0.1:" + node.port();
             ClientMemory.createStream("hadron://" + address);
             assertThat(ClientMemory.runSender(dir, "hadron://" + address, ClientMemory.STREAM))
