@@ -98,7 +98,7 @@ final class Follower {
                         .forEach(step -> apply(new ReportEstablished(leader, step), watch)));
     }
 
-    /** Whether the last push about a partition named its present leader as serving. */
+    /** Returns true if the last push about a partition named its present leader as serving. */
     boolean hasTold(ControlGroup group) {
         PartitionInfo told = pushed.get(group.id().value());
         return told != null

@@ -39,8 +39,8 @@ final class Deposition {
     private static final long IN_USE_MS = 200;
 
     /**
-     * That limit grows by a millisecond for this many leaders, whose commands would delay the
-     * groups in use.
+     * {@link #IN_USE_MS} grows by a millisecond for this many leaders, whose commands would delay
+     * the groups in use.
      */
     private static final int LEADERS_PER_MS = 16;
 

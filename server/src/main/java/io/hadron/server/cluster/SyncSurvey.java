@@ -112,7 +112,9 @@ final class SyncSurvey {
         return Rebalancer.plan(view, limits, new Sync(view, watch, close), sizes.all(), memory);
     }
 
-    /** Whether nothing would move, even if all replicas were in sync and had no backlogs. */
+    /**
+     * Returns true if nothing would move, even if all replicas were in sync and had no backlogs.
+     */
     synchronized boolean isAtRest(MetadataView view, Rebalancer.Limits limits) {
         return Rebalancer.plan(view, limits, (_, _) -> true, Map.of(), memory).isEmpty();
     }

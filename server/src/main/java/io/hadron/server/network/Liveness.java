@@ -17,7 +17,7 @@ final class Liveness {
     private static final int SILENT_HEARTBEATS = 3;
     private static final long FRAME_BYTES_PER_SECOND = 256 << 10;
 
-    /** A resting client must answer after so many heartbeats of silence. */
+    /** A resting client must answer after this many heartbeats of silence. */
     private static final int UNASKED_HEARTBEATS = 12;
 
     /**

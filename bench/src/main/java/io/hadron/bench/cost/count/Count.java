@@ -30,7 +30,7 @@ public enum Count {
         return title;
     }
 
-    /** Whether the count is taken in bytes, and shown in multiples of the payload. */
+    /** Returns true if the count is taken in bytes, and shown in multiples of the payload. */
     public boolean isCopies() {
         return this == KERNEL_COPIES || this == LIBRARY_COPIES;
     }

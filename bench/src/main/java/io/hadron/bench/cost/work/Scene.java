@@ -71,7 +71,7 @@ public final class Scene {
                                         .formatted(kind, name, spec)));
     }
 
-    /** Whether the partition has begun another term since {@link #open}. */
+    /** Returns true if the partition has begun another term since {@link #open}. */
     public boolean hasMoved() {
         return !partition().equals(placed);
     }

@@ -134,9 +134,9 @@ final class Sightings {
     }
 
     /**
-     * Whether this node reaches half of the members, itself included. Half is enough, since the
-     * cluster controller commits on one side only. A majority of the members that are up or reached
-     * is enough too: nodes that have been down for long may not have been removed yet.
+     * Returns true if this node reaches half of the members, itself included. Half is enough, since
+     * the cluster controller commits on one side only. A majority of the members that are up or
+     * reached is enough too: nodes that have been down for long may not have been removed yet.
      */
     boolean seesHalf() {
         return seesHalf;
@@ -146,7 +146,7 @@ final class Sightings {
         return outOfReach;
     }
 
-    /** Whether this node is connected to the present process of a member. */
+    /** Returns true if this node is connected to the present process of a member. */
     boolean sees(NodeId subject) {
         return link(self, node(subject)) == Link.UP;
     }

@@ -134,7 +134,9 @@ final class DesiredSet {
         return swap(pair, into, aim::isServedBy);
     }
 
-    /** Whether an exchange would serve the aim, if all nodes could receive the partition. */
+    /**
+     * Returns true if an exchange would serve the aim, if all nodes could receive the partition.
+     */
     boolean isUneven(GroupPair pair, Aim aim) {
         return !receivers(pair, aim, _ -> true).isEmpty();
     }

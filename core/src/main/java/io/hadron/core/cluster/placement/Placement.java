@@ -170,7 +170,7 @@ public final class Placement {
                                 && allowed.test(node));
     }
 
-    /** Whether no node has so many replicas that a target could take one for the totals. */
+    /** Returns true if no node has so many replicas that a target could take one for the totals. */
     boolean hasEvenTotals() {
         NodeId least = byTotal.first();
         return least == null
@@ -179,7 +179,10 @@ public final class Placement {
                                 replicas.total(node.id()) - replicas.total(least) < Tally.UNEVEN);
     }
 
-    /** Whether a target in place of one member would spread the set better over zones and racks. */
+    /**
+     * Returns true if a target in place of one member would spread the set better over zones and
+     * racks.
+     */
     boolean canSpread(List<NodeId> set) {
         if (domains.crowding(set) == 0) {
             return false;
@@ -237,7 +240,7 @@ public final class Placement {
         latest = null;
     }
 
-    /** Whether the node is up and may hold new replicas. */
+    /** Returns true if the node is up and may hold new replicas. */
     boolean isTarget(NodeId node) {
         return shelves.contains(node);
     }

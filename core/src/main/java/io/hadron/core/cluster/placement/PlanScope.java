@@ -62,7 +62,7 @@ final class PlanScope {
                 && !leaders.hasWorthyMove(pair, Aim.STREAM);
     }
 
-    /** Whether a replica may have to move for the totals. */
+    /** Returns true if a replica may have to move for the totals. */
     boolean hasUnevenReplicas() {
         if (placement.hasEvenTotals()) {
             return false;

@@ -42,7 +42,10 @@ final class Shelves {
         return shelfOf.get(node, -1) >= 0;
     }
 
-    /** Whether a node outside the set would add less than this crowding to some of its members. */
+    /**
+     * Returns true if a node outside the set would add less than this crowding to some of its
+     * members.
+     */
     boolean anyCrowdsLess(int crowding, Site[] members, List<NodeId> set) {
         for (Shelf shelf : shelves) {
             if (shelf.site().crowding(members) < crowding && !set.containsAll(shelf.nodes())) {

@@ -57,7 +57,7 @@ final class Tally {
         changed = true;
     }
 
-    /** Whether the counts may differ from the metadata. */
+    /** Returns true if the counts may differ from the metadata. */
     boolean isChanged() {
         return changed;
     }
@@ -100,7 +100,7 @@ final class Tally {
         return aim == Aim.STREAM ? in(stream, node) : total(node);
     }
 
-    /** Whether a move serves the aim. Even totals spare the count of the stream. */
+    /** Returns true if a move serves the aim. Even totals spare the count of the stream. */
     boolean serves(Aim aim, ObjectId stream, NodeId from, NodeId to) {
         return count(aim, stream, from) - count(aim, stream, to) >= UNEVEN
                 && aim.isServedBy(gain(stream, from, to));

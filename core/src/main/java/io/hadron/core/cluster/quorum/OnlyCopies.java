@@ -44,7 +44,7 @@ public final class OnlyCopies {
         return found;
     }
 
-    /** Whether the node has a counted copy, and no other node that is up has one. */
+    /** Returns true if the node has a counted copy, and no other node that is up has one. */
     public static boolean isLastLive(ControlGroup group, NodeId node, Predicate<NodeId> isUp) {
         for (NodeId other : group.establishedReplicas()) {
             if (!other.equals(node) && group.countsForRecovery(other) && isUp.test(other)) {
