@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Counts syncs, system calls, wakes, copies, allocated bytes and instructions for a unit of work, each beside its floor.",
-            "Starts its own nodes, and sums up their work. Needs Linux. All rows take about six minutes."
+            "Starts its own nodes, and sums up their work. Needs Linux. All rows take about twelve minutes."
         })
 public final class CostCommand implements Callable<Integer> {
     private static final String WORDS =
@@ -43,7 +43,7 @@ public final class CostCommand implements Callable<Integer> {
             names = "--seconds",
             description =
                     "Measured seconds of a row, 3 to " + MOST_SECONDS + " (${DEFAULT-VALUE}).")
-    int seconds = 3;
+    int seconds = 7;
 
     @Option(
             names = "--dir",
