@@ -56,7 +56,7 @@ final class Chart {
                 TITLES_X,
                 50,
                 "s",
-                "On three nodes, Hadron syncs before each ack, and Kafka does not. Bars are medians, and dots are single runs.");
+                "On three nodes, Hadron syncs before each ack, and Kafka does not. Bars are medians, dots are runs, and ratios are taken pair by pair.");
     }
 
     private void row(Standing row, int y) {

@@ -112,7 +112,7 @@ final class Page {
             for (List<Run> side : List.of(row.hadron(), row.peer())) {
                 String who = name(subject) + ": " + side.getFirst().broker();
                 if (isWarming(subject, side)) {
-                    doubts.add(who + " was still getting faster.");
+                    doubts.add(who + " is not warm at the end of its load.");
                 }
                 long disturbed =
                         detail(side, Detail.OTHER_LOAD).sorted().stream()

@@ -81,8 +81,8 @@ class PageTest {
 
         assertThat(page)
                 .contains(
-                        "`throughput`: Kafka was still",
-                        "`latency`: Hadron was still",
+                        "`throughput`: Kafka is not warm",
+                        "`latency`: Hadron is not warm",
                         "Kafka lost more than 8 %",
                         "300 s; 120 s")
                 .doesNotContain("`throughput`: Hadron", "`latency`: Kafka was");
