@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Counts syncs, system calls, wakes, copies, allocated bytes and instructions for a unit of work, each beside its floor.",
-            "Starts its own nodes, and sums up their work. Needs Linux. All rows take about twelve minutes."
+            "Starts its own nodes, and sums up their work. Needs Linux. All rows take about ten minutes."
         })
 public final class CostCommand implements Callable<Integer> {
     private static final String WORDS =
