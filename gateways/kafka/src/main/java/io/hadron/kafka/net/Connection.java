@@ -65,11 +65,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Link {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        long tickMs = timeout.toMillis() / 4;
+        long tick = timeout.toNanos() / 4;
+        // All connections tick at the same moments, so that one wake of the loop serves them all.
+        long first = tick - Math.floorMod(System.nanoTime(), tick);
         timers.add(
                 client.loop()
-                        .scheduleWithFixedDelay(
-                                this::checkTime, tickMs, tickMs, TimeUnit.MILLISECONDS));
+                        .scheduleAtFixedRate(this::checkTime, first, tick, TimeUnit.NANOSECONDS));
         String excess = socket.enter();
         String refusal = shared.add(this);
         if (refusal != null) {
