@@ -7,6 +7,7 @@ import io.hadron.harness.workload.WorkloadSpec;
 import io.hadron.history.Rule;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the checker on a real node that breaks a promise: its group takes messages from consumers
  * that still hold them, because its ack timeout is shorter than the workload assumes.
  */
+@Tag("slow")
+@Tag("campaign")
 class TakenAwayTest {
     private static final String IMPATIENT =
             """

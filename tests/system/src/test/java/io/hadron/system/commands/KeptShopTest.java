@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Tag("slow")
 @Timeout(300)
+@Tag("campaign")
 class KeptShopTest {
     @Test
     void aVisitorMendsAllThatDoctorFindsAndTheShopStopsCleanly() throws Exception {

@@ -309,6 +309,7 @@ class PipelinesTest {
 
     @Test
     @Tag("slow")
+    @Tag("campaign")
     void theDemoFindsEveryStepOnce() {
         CliRun demo = CliRun.offline().run("demo", "pipeline", "--orders", "1001");
         assertThat(demo.code()).as(demo.err()).isZero();

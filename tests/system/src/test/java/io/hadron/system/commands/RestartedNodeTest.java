@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * record.
  */
 @Tag("slow")
+@Tag("campaign")
 class RestartedNodeTest {
     private static final int STARTS = 3;
 

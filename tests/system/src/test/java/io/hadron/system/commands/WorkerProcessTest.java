@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 @Timeout(600)
+@Tag("campaign")
 class WorkerProcessTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 

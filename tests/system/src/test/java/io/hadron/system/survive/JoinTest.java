@@ -38,6 +38,7 @@ class JoinTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("campaign")
     void nodesThatStartTooEarlyWait() throws Exception {
         try (RealCluster cluster = new RealCluster(folder)) {
             RealNode first = cluster.add();

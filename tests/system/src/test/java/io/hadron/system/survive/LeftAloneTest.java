@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the last of three nodes says of itself and of the cluster. */
 @Timeout(300)
 @Tag("slow")
+@Tag("campaign")
 class LeftAloneTest {
     private static final int UNAVAILABLE = 503;
 

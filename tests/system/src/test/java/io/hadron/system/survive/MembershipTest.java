@@ -154,6 +154,7 @@ class MembershipTest {
 
     /** Nobody removes the dead node, and it may come back. */
     @Test
+    @Tag("campaign")
     void aVoterThatDiesIsReplaced() throws Exception {
         try (RealCluster cluster = RealCluster.start(folder, 4);
                 HadronClient client = cluster.connect()) {

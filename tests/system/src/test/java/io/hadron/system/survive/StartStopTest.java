@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes that are told to stop while they start. */
 @Timeout(300)
 @Tag("slow")
+@Tag("campaign")
 class StartStopTest {
     @TempDir private Path folder;
 

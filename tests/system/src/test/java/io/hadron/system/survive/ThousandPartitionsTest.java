@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * took.
  */
 @Tag("slow")
+@Tag("campaign")
 class ThousandPartitionsTest {
     private static final int PARTITIONS = Integer.getInteger("hadron.partitions", 1_000);
     private static final int FEW = 4;

@@ -91,6 +91,7 @@ abstract class WorkerKills {
     }
 
     @Test
+    @Tag("campaign")
     void aWordCountIsExactAfterAllWorkersAndThenTheControllersLeaderAreKilled() throws Exception {
         untilInterrupted((job, length) -> {
             startWorkers(2);
