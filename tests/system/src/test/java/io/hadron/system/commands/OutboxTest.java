@@ -32,14 +32,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The connector between a real database and a real node. */
 @Tag("e2e")
 @Tag("slow")
 @Timeout(240)
 @ParameterizedClass(name = "{0}")
-@ValueSource(strings = {"postgres", "mariadb", "mysql"})
+@MethodSource("dialects")
 class OutboxTest extends OutboxCommandFixture {
     private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 3);
     private static final String WAITING = "published_at IS NULL AND error IS NULL";
@@ -53,6 +53,10 @@ class OutboxTest extends OutboxCommandFixture {
 
     OutboxTest(String dialect) {
         super(dialect);
+    }
+
+    static String[] dialects() {
+        return System.getProperty("hadron.outbox.dialects", "postgres,mariadb,mysql").split(",");
     }
 
     @AfterEach
