@@ -372,6 +372,8 @@ public final class ConsumerJournal {
         if (snapshots.isDue(machines)) {
             drivers.forEach(LogMachine::appendAll);
             snapshots.take(machines, log.endOffset());
+            // After a borrowed turn, the last commit may have come first.
+            snapshots.committed(log.committedEnd());
         }
     }
 
