@@ -251,6 +251,7 @@ public final class ConsumerJournal {
             return false;
         }
         applied = batch.lastOffset() + 1;
+        shard.progressed(); // a long log may take more than shards.hangTimeout
         return true;
     }
 

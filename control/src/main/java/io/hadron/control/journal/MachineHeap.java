@@ -55,6 +55,7 @@ final class MachineHeap {
 
     /** Counts a snapshot that is being loaded, or throws {@link HeapOverfilledException}. */
     void loading(long bytes) {
+        log.shard().progressed();
         share.set(Use.BACKLOG, bytes);
         share.set(
                 Use.CACHE, snapshots.bytes() / 2 * 3); // the stored bytes, and the reader's tables

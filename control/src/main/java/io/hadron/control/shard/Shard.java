@@ -74,8 +74,8 @@ public abstract class Shard implements Executor {
     /** Takes the next task from the inbox, or returns null. */
     protected abstract @Nullable Runnable poll();
 
-    /** Called after each task, timer and action. */
-    protected void progressed() {}
+    /** Called after each task, timer and action. A long task calls it to show that it goes on. */
+    public void progressed() {}
 
     // ------------------------------------------------------------------ turns
 

@@ -11,6 +11,7 @@ public final class SteppedShard extends Shard {
     private final Deque<Runnable> inbox = new ArrayDeque<>();
     private final MemoryStore store;
     private long nanos;
+    private long progress;
 
     public SteppedShard(MemoryStore store) {
         super(store, 1 << 20);
@@ -23,6 +24,15 @@ public final class SteppedShard extends Shard {
         while (turn()) {
             store.runPending();
         }
+    }
+
+    public long progress() {
+        return progress;
+    }
+
+    @Override
+    public void progressed() {
+        progress++;
     }
 
     @Override

@@ -113,7 +113,7 @@ public final class ShardThread extends Shard implements AutoCloseable {
     }
 
     @Override
-    protected void progressed() {
+    public void progressed() {
         progress.lazySet(progress.getPlain() + 1);
     }
 
