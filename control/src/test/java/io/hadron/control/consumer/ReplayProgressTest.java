@@ -29,7 +29,7 @@ class ReplayProgressTest extends OnePartition {
             var journal = new ConsumerJournal(log, shard, reader, (_, e) -> bench.defects.add(e));
             bench.on(() -> journal.open(List.of(machine())));
 
-            assertThat(bench.ask(journal::lead)).isTrue();
+            bench.until(journal::lead); // a newer record may not be on disk yet
 
             assertThat(shard.progress()).isGreaterThan(1);
         }
