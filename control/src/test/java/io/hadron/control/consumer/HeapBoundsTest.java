@@ -164,6 +164,16 @@ class HeapBoundsTest {
     }
 
     @Test
+    void aStartingNodeAdvisesNewProducersToWait() throws InterruptedException {
+        try (PartitionBench bench = start(Schemas.of(PLAIN), SMALL / 64)) {
+            bench.reader.heap().setPartial(true);
+            assertThat(firstRefusal(200, i -> send(bench, i, 0, 1)).getAdvice())
+                    .contains("still opens its partitions")
+                    .doesNotContain("HADRON_HEAP");
+        }
+    }
+
+    @Test
     void openBatchesAreRefusedAndPlainOnesPass() throws InterruptedException {
         try (PartitionBench bench = start(Schemas.of(PLAIN), SMALL / 64)) {
             assertThat(

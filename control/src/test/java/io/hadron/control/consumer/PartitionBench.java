@@ -83,6 +83,7 @@ final class PartitionBench implements AutoCloseable {
     final AtomicLong deliveredBytes = new AtomicLong();
     final MemoryStore store;
     final ThreadedShard shard;
+    final LogReader reader;
     final StreamController partition;
     final ConsumerController consumers;
 
@@ -160,7 +161,7 @@ final class PartitionBench implements AutoCloseable {
         shard = new ThreadedShard("bench", store, host.tailBytes, defects::add);
         shard.start();
         BufferPool buffers = bytes -> new CountedPayload(ByteBuffer.allocate(bytes));
-        LogReader reader = new LogReader(store, buffers, shard, TrafficObserver.NONE);
+        reader = new LogReader(store, buffers, shard, TrafficObserver.NONE);
         TermReports reports = new AlwaysAccepted();
         LogServices logs =
                 new LogServices(
