@@ -56,8 +56,8 @@ final class StoredGroups implements StoredMachine {
     }
 
     @Override
-    public List<byte[]> snapshot() {
-        byte[] state = machine.snapshot();
+    public List<byte[]> snapshot(Runnable onChunk) {
+        byte[] state = machine.snapshot(onChunk);
         List<byte[]> chunks = new ArrayList<>();
         for (int from = 0; from < state.length; from += ByteWriter.CHUNK_BYTES) {
             int to = Math.min(state.length, from + ByteWriter.CHUNK_BYTES);

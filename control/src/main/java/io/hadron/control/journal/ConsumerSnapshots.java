@@ -113,7 +113,7 @@ final class ConsumerSnapshots {
         return machine == 0 || chunksOnDisk[machine] != 0;
     }
 
-    private static ByteBuffer read(StoredState state, byte part, int chunks) {
+    private ByteBuffer read(StoredState state, byte part, int chunks) {
         List<byte[]> all = new ArrayList<>();
         for (int i = 0; i < chunks; i++) {
             byte[] chunk = state.get(chunkKey(part, i));
@@ -122,6 +122,7 @@ final class ConsumerSnapshots {
                         "chunk " + i + " of the snapshot is missing");
             }
             all.add(chunk);
+            shard.progressed();
         }
         return ByteBuffer.wrap(ByteWriter.join(all));
     }
@@ -157,7 +158,7 @@ final class ConsumerSnapshots {
         long neededFrom = atEnd;
         bytes = 0;
         for (StoredMachine machine : machines) {
-            List<byte[]> chunks = machine.snapshot();
+            List<byte[]> chunks = machine.snapshot(shard::progressed);
             parts.add(new Part(machine.snapshotKey(), chunks));
             neededFrom = Math.min(neededFrom, machine.neededFrom());
             bytes += chunks.stream().mapToLong(chunk -> chunk.length).sum();

@@ -51,8 +51,10 @@ public interface StoredMachine {
      * Returns the state in chunks of about {@link io.hadron.core.machine.ByteWriter#CHUNK_BYTES}. A
      * machine other than the first returns none until it is used, so that nodes without it can read
      * the snapshot.
+     *
+     * @param onChunk runs after each full chunk, since a large state takes many seconds
      */
-    List<byte[]> snapshot();
+    List<byte[]> snapshot(Runnable onChunk);
 
     /** Returns the oldest offset of the log that the state refers to, or {@link Long#MAX_VALUE}. */
     long neededFrom();

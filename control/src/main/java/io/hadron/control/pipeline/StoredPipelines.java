@@ -60,8 +60,8 @@ final class StoredPipelines implements StoredMachine {
     }
 
     @Override
-    public List<byte[]> snapshot() {
-        return machine.view().isUsed() ? machine.snapshot() : List.of();
+    public List<byte[]> snapshot(Runnable onChunk) {
+        return machine.view().isUsed() ? machine.snapshot(onChunk) : List.of();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.SteppedShard;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -24,10 +25,7 @@ class ReplayProgressTest extends OnePartition {
             ReplicaLog log = bench.consumers.log();
             bench.until(() -> log.endOffset() > 1 && log.committedEnd() == log.endOffset());
             var shard = new SteppedShard(bench.store);
-            BufferPool buffers = bytes -> new HeapPayload(ByteBuffer.allocate(bytes));
-            var reader = new LogReader(bench.store, buffers, bench.shard, TrafficObserver.NONE);
-            var journal = new ConsumerJournal(log, shard, reader, (_, e) -> bench.defects.add(e));
-            bench.on(() -> journal.open(List.of(machine())));
+            ConsumerJournal journal = open(bench, shard, new StoredGroups());
 
             bench.until(journal::lead); // a newer record may not be on disk yet
 
@@ -35,8 +33,52 @@ class ReplayProgressTest extends OnePartition {
         }
     }
 
-    private static LogMachine machine() {
-        StoredMachine stored = new StoredGroups();
+    @Test
+    void eachChunkOfASnapshotShowsThatTheShardDoesNotHang() throws InterruptedException {
+        try (PartitionBench bench = bench(false)) {
+            var shard = new SteppedShard(bench.store);
+            ConsumerJournal journal = open(bench, shard, withDueSnapshot(3));
+
+            bench.on(journal::takeSnapshotIfDue);
+
+            assertThat(shard.progress()).isEqualTo(3);
+        }
+    }
+
+    private static ConsumerJournal open(
+            PartitionBench bench, SteppedShard shard, StoredMachine stored) {
+        BufferPool buffers = bytes -> new HeapPayload(ByteBuffer.allocate(bytes));
+        var reader = new LogReader(bench.store, buffers, bench.shard, TrafficObserver.NONE);
+        var journal =
+                new ConsumerJournal(
+                        bench.consumers.log(), shard, reader, (_, e) -> bench.defects.add(e));
+        bench.on(() -> journal.open(List.of(machine(stored))));
+        return journal;
+    }
+
+    private static StoredMachine withDueSnapshot(int chunks) {
+        StoredMachine empty = new StoredGroups();
+        InvocationHandler calls =
+                (_, method, arguments) ->
+                        switch (method.getName()) {
+                            case "weightSinceSnapshot" -> Long.MAX_VALUE;
+                            case "neededFrom" -> 0L;
+                            case "snapshot" -> {
+                                for (int i = 0; i < chunks; i++) {
+                                    ((Runnable) arguments[0]).run();
+                                }
+                                yield List.of();
+                            }
+                            default -> method.invoke(empty, arguments);
+                        };
+        return (StoredMachine)
+                Proxy.newProxyInstance(
+                        StoredMachine.class.getClassLoader(),
+                        new Class<?>[] {StoredMachine.class},
+                        calls);
+    }
+
+    private static LogMachine machine(StoredMachine stored) {
         return (LogMachine)
                 Proxy.newProxyInstance(
                         LogMachine.class.getClassLoader(),

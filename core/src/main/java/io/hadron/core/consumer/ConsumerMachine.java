@@ -252,7 +252,12 @@ public final class ConsumerMachine {
      * #bytesSinceSnapshot}.
      */
     public byte[] snapshot() {
-        byte[] bytes = SnapshotCodec.encode(state);
+        return snapshot(() -> {});
+    }
+
+    /** Takes a {@link #snapshot()}, and reports each full chunk of it. */
+    public byte[] snapshot(Runnable onChunk) {
+        byte[] bytes = SnapshotCodec.encode(state, onChunk);
         entriesSinceSnapshot = 0;
         bytesSinceSnapshot = 0;
         return bytes;
@@ -263,7 +268,7 @@ public final class ConsumerMachine {
      * #bytesSinceSnapshot}.
      */
     byte[] peekSnapshot() {
-        return SnapshotCodec.encode(state);
+        return SnapshotCodec.encode(state, () -> {});
     }
 
     public long entriesSinceSnapshot() {

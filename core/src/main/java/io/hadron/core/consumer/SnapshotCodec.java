@@ -32,8 +32,8 @@ final class SnapshotCodec {
 
     private SnapshotCodec() {}
 
-    static byte[] encode(ConsumerState state) {
-        ByteWriter out = new ByteWriter();
+    static byte[] encode(ConsumerState state, Runnable onChunk) {
+        ByteWriter out = new ByteWriter(onChunk);
         int version =
                 state.groups().stream()
                         .mapToInt(SnapshotCodec::lowestVersion)

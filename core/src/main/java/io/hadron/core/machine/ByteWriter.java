@@ -14,9 +14,19 @@ public final class ByteWriter {
     public static final int CHUNK_BYTES = (4 << 20) - 64;
 
     private final List<byte[]> full = new ArrayList<>(0);
+    private final Runnable onChunk;
     private int fullBytes;
     private byte[] bytes = new byte[64];
     private int used;
+
+    public ByteWriter() {
+        this(() -> {});
+    }
+
+    /** Creates a writer that reports each full chunk. */
+    public ByteWriter(Runnable onChunk) {
+        this.onChunk = onChunk;
+    }
 
     public void writeByte(int value) {
         room(1);
@@ -89,6 +99,7 @@ public final class ByteWriter {
                 full.add(Arrays.copyOf(bytes, used));
                 fullBytes += used;
                 used = 0;
+                onChunk.run();
             }
         }
     }

@@ -111,10 +111,15 @@ public final class PipelineMachine {
 
     /** Returns the stored state, in parts. The open record must be empty. */
     public List<byte[]> snapshot() {
+        return snapshot(() -> {});
+    }
+
+    /** Takes a {@link #snapshot()}, and reports each full chunk of it. */
+    public List<byte[]> snapshot(Runnable onChunk) {
         Invariant.check(
                 leader == null || leader.isSealed(), "a snapshot before the open record is sealed");
         state.weightSinceSnapshot = 0;
-        return SnapshotWriter.encode(state);
+        return SnapshotWriter.encode(state, onChunk);
     }
 
     /** Returns a measure, in bytes, of the work that a replay since the last snapshot takes. */

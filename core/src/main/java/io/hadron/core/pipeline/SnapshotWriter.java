@@ -28,19 +28,21 @@ final class SnapshotWriter {
     /** A text is written once and then named by its number. This many texts are remembered. */
     static final int TEXTS = 10_000;
 
-    private final ByteWriter out = new ByteWriter();
+    private final ByteWriter out;
     private final Map<String, Integer> texts = new TreeMap<>();
 
-    private final FlowCodec.Writer flows = new FlowCodec.Writer(out, this::text, this::write);
+    private final FlowCodec.Writer flows;
     private final boolean workflows;
 
-    private SnapshotWriter(boolean workflows) {
+    private SnapshotWriter(boolean workflows, Runnable onChunk) {
+        this.out = new ByteWriter(onChunk);
+        this.flows = new FlowCodec.Writer(out, this::text, this::write);
         this.workflows = workflows;
     }
 
-    static List<byte[]> encode(PipelineState state) {
+    static List<byte[]> encode(PipelineState state, Runnable onChunk) {
         Invariant.check(state.payloads.openBytes() == 0, "a snapshot within a record");
-        SnapshotWriter writer = new SnapshotWriter(state.workflows);
+        SnapshotWriter writer = new SnapshotWriter(state.workflows, onChunk);
         writer.write(state);
         return writer.out.toChunks();
     }

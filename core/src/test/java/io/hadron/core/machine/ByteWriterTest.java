@@ -3,6 +3,7 @@ package io.hadron.core.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,5 +22,13 @@ class ByteWriterTest {
                                 .allMatch(i -> in.readNumber() == Long.MAX_VALUE - i))
                 .isTrue();
         assertThat(in.atEnd()).isTrue();
+    }
+
+    @Test
+    void eachFullChunkIsReported() {
+        AtomicInteger reports = new AtomicInteger();
+        ByteWriter out = new ByteWriter(reports::incrementAndGet);
+        LongStream.range(0, 1_000_000).forEach(i -> out.writeNumber(Long.MAX_VALUE - i));
+        assertThat(reports).hasValue(2);
     }
 }
