@@ -70,7 +70,7 @@ final class ManyInstances {
                                 node -> node.heap(CrowdedNode.HEAP_MIB))
                         .expectingErrors();
         admin = stage.client().admin().pipelines();
-        watch = new PipelineWatch(stage.client(), NAME, CrowdedNode.PATIENCE);
+        watch = new PipelineWatch(stage.cluster(), stage.client(), NAME, CrowdedNode.PATIENCE);
         crowded = new CrowdedNode(trial, stage.cluster().node(0), watch);
         stage.apply(STREAMS);
         offsets =

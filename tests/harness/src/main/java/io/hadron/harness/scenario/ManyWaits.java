@@ -44,6 +44,7 @@ final class ManyWaits {
         client = trial.closing(cluster.contact().builder().name("harness").connect());
         watch =
                 new PipelineWatch(
+                        cluster,
                         client,
                         Order.PIPELINE,
                         trial.isShort() ? FlowRun.SOON : CrowdedNode.PATIENCE);

@@ -28,7 +28,7 @@ final class OrderKills {
                                 WorkloadSpec.USUAL.withRate(50).withoutGroup())
                         .expectingErrors();
         stage.apply(Order.documents(PARTITIONS));
-        watch = new PipelineWatch(stage.client(), Order.PIPELINE, FlowRun.SOON);
+        watch = new PipelineWatch(stage.cluster(), stage.client(), Order.PIPELINE, FlowRun.SOON);
         crew = trial.closing(new OrderCrew(stage.cluster(), trial.work()));
         load = trial.closing(new OrderLoad(stage.client(), trial.seed()));
     }

@@ -3,6 +3,8 @@ package io.hadron.harness.scenario;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.harness.cluster.Cluster;
+import io.hadron.harness.cluster.Node;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -10,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the figures of a pipeline, also over restarts of its nodes. */
-record PipelineWatch(HadronClient client, String pipeline, Duration patience) {
+record PipelineWatch(Cluster cluster, HadronClient client, String pipeline, Duration patience) {
     PipelineInfo figures() throws InterruptedException {
         return await("V1: the pipeline does not answer", _ -> true);
     }
@@ -28,6 +30,7 @@ record PipelineWatch(HadronClient client, String pipeline, Duration patience) {
                                 last.set(now);
                                 return now.unanswered().isEmpty() && reached.test(now);
                             } catch (HadronException e) {
+                                failIfAllEnded(otherwise);
                                 return false; // the node is starting
                             }
                         });
@@ -35,5 +38,14 @@ record PipelineWatch(HadronClient client, String pipeline, Duration patience) {
             throw new IllegalStateException(otherwise + ": " + last.get());
         }
         return Objects.requireNonNull(last.get());
+    }
+
+    /** No node starts during a wait, so an answer cannot come any more. */
+    private void failIfAllEnded(String otherwise) {
+        if (cluster.nodes().stream().noneMatch(Node::isAlive)) {
+            Node node = cluster.node(0);
+            throw new IllegalStateException(
+                    otherwise + ": no node runs. The log of " + node.name() + ":\n" + node.log());
+        }
     }
 }
