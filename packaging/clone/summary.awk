@@ -11,6 +11,7 @@ function text(name) {
 /<testcase / { test = text("classname") "." text("name") }
 /^ *<(failure|error)[ >]/ { if (test != "") { failed[++n] = test; why[n] = text("type") ": " substr(text("message"), 1, 400); lines = 2 } test = "" }
 /^\tat io\.hadron\./ && lines-- > 0 { why[n] = why[n] "\n   " $0 }
+/<\/(failure|error|testcase)>/ { lines = 0 }
 /^ *<skipped[ >\/]/ { if (test != "") left[++m] = test (text("message") == "" ? "" : ": " text("message")); test = "" }
 END {
     bad = errors + failures
