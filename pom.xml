@@ -177,6 +177,20 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <!-- The fixture that starts nodes in a test's process. A build with maven.test.skip does not make
+             this jar, so modules depend on it in their profile "tests". -->
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-client-java</artifactId>
         <version>${project.version}</version>
