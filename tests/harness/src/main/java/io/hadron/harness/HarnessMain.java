@@ -71,6 +71,7 @@ public final class HarnessMain {
         out.println("seed " + request.seed + ", work directory " + work);
         var player = new Player(work, out);
         int bad = 0;
+        int slow = 0;
         int played = 0;
         for (Scenario scenario : request.scenarios) {
             int rounds = request.rounds > 0 ? request.rounds : scenario.rounds();
@@ -90,15 +91,17 @@ public final class HarnessMain {
             }
             if (result.verdict() == Result.Verdict.BAD) {
                 bad++;
+            } else if (result.verdict() == Result.Verdict.SLOW) {
+                slow++;
             }
             if (request.report != null) {
                 request.report.write(scenario, result);
             }
         }
         out.printf(
-                "%d scenarios played, %d bad, %d not played%n",
-                played, bad, request.scenarios.size() - played);
-        return bad == 0 ? OK : FAILED;
+                "%d scenarios played, %d bad, %d not played, %d with a missed pause%n",
+                played, bad, request.scenarios.size() - played, slow);
+        return bad + slow == 0 ? OK : FAILED;
     }
 
     private static String line(Scenario scenario) {

@@ -112,7 +112,7 @@ final class Drains {
         trial.note(
                 "drains that move %s: at most %.0f ms without writes; %d moved back: at most %.0f ms"
                         .formatted(what, drainMs, moves, returnMs));
-        trial.expect(
+        trial.expectShortPause(
                 Math.max(drainMs, returnMs) <= barMs,
                 "V2: more than %.0f ms without writes while %s move".formatted(barMs, what));
         trial.expect(moves > 0, "the fault had no effect: no " + what + " moved back");

@@ -228,9 +228,9 @@ final class LeaderScenarios {
                 "longest outage %.0f ms, %.0f ms when the node led the controller as well"
                         .formatted(worstOfOthers, worstOfAll));
         trial.note("longest outage of a clean stop %.0f ms".formatted(worstOfStops));
-        trial.expect(worstOfOthers <= OUTAGE_BAR_MS, "V2: more than 500 ms without writes");
-        trial.expect(worstOfStops <= STOP_BAR_MS, "V2: more than 200 ms when a node is stopped");
-        trial.expect(
+        trial.expectShortPause(worstOfOthers <= OUTAGE_BAR_MS, "V2: more than 500 ms without writes");
+        trial.expectShortPause(worstOfStops <= STOP_BAR_MS, "V2: more than 200 ms when a node is stopped");
+        trial.expectShortPause(
                 worstOfAll <= CONTROLLER_BAR_MS,
                 "V2: more than 2 s without writes when the controller has to find a leader too");
         stage.finish();

@@ -72,7 +72,7 @@ final class NetworkScenarios {
             trial.say(
                     "round %d: %s paused for %d ms, %.0f ms without writes"
                             .formatted(round, node.name(), ms, outageMs));
-            trial.expect(
+            trial.expectShortPause(
                     trial.nodes() == 1 || outageMs <= PAUSE_BAR_MS,
                     "V2: a pause of %d ms stops writes for %.0f ms".formatted(ms, outageMs));
             stage.awaitTraffic(50);
@@ -102,7 +102,7 @@ final class NetworkScenarios {
             trial.expect(hits > 0, "the fault had no effect");
             trial.say(
                     "round %d: %d pieces of data met a fault, %.0f ms".formatted(round, hits, ms));
-            trial.expect(ms <= LINKS_BAR_MS, "V2: bad links stop writes for %.0f ms".formatted(ms));
+            trial.expectShortPause(ms <= LINKS_BAR_MS, "V2: bad links stop writes for %.0f ms".formatted(ms));
             stage.heal(true);
             stage.awaitServing();
         }

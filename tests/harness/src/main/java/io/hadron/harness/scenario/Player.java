@@ -52,7 +52,7 @@ public final class Player {
                         .formatted(
                                 result.verdict() == Result.Verdict.GOOD
                                         ? "good"
-                                        : "BAD, see " + folder,
+                                        : result.verdict().word() + ", see " + folder,
                                 result.operations(),
                                 result.outage(),
                                 result.seconds()));

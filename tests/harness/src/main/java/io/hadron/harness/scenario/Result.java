@@ -25,10 +25,22 @@ public record Result(
     public enum Verdict {
         /** All expectations were met. */
         GOOD,
-        /** An expectation was not met. */
+        /** A pause missed its limit, and all other expectations were met. */
+        SLOW,
+        /** A record was lost or wrong, another expectation was not met, or the run broke off. */
         BAD,
         /** The scenario did not run. */
-        SKIPPED
+        SKIPPED;
+
+        /** Returns the verdict as reports print it. */
+        public String word() {
+            return switch (this) {
+                case GOOD -> "good";
+                case SLOW -> "missed pause";
+                case BAD -> "BAD";
+                case SKIPPED -> "skipped";
+            };
+        }
     }
 
     public Result {

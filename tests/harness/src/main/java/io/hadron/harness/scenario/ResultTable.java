@@ -75,7 +75,7 @@ final class ResultTable {
     }
 
     static String verdict(Result result) {
-        return result.verdict() == Result.Verdict.GOOD ? "good" : "**BAD**";
+        return result.verdict() == Result.Verdict.GOOD ? "good" : "**" + result.verdict().word() + "**";
     }
 
     private Map<String, String> read() throws IOException {

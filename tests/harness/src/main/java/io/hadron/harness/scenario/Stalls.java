@@ -69,7 +69,7 @@ final class Stalls {
                         ms,
                         Arrays.toString(stage.view().leaders(STREAM))));
         // A majority of the disks works all the time.
-        trial.expect(
+        trial.expectShortPause(
                 ms < length(trial).toMillis(),
                 "V2: a stall of %s stops writes for %.0f ms".formatted(length(trial), ms));
     }

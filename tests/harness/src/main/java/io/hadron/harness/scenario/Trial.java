@@ -30,6 +30,7 @@ public final class Trial implements AutoCloseable {
     private final List<String> notes = new ArrayList<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private long operations;
+    private int missedPauses;
     private boolean kafka;
 
     Trial(TrialOptions options, Path work, PrintStream out) {
@@ -76,6 +77,14 @@ public final class Trial implements AutoCloseable {
      */
     public void expect(boolean holds, String what) {
         if (!holds) {
+            problem(what);
+        }
+    }
+
+    /** Checks a limit on the time without writes. Such a limit also depends on the machine. */
+    void expectShortPause(boolean holds, String what) {
+        if (!holds) {
+            missedPauses++;
             problem(what);
         }
     }
@@ -193,13 +202,20 @@ public final class Trial implements AutoCloseable {
     Result result(String id, long seconds) {
         return new Result(
                 id,
-                problems.isEmpty() ? Result.Verdict.GOOD : Result.Verdict.BAD,
+                verdict(),
                 options,
                 operations,
                 outages.text(),
                 problems,
                 notes,
                 seconds);
+    }
+
+    private Result.Verdict verdict() {
+        if (problems.size() > missedPauses) {
+            return Result.Verdict.BAD;
+        }
+        return missedPauses > 0 ? Result.Verdict.SLOW : Result.Verdict.GOOD;
     }
 
     static Trial in(TrialOptions options, Path folder, PrintStream out) throws IOException {

@@ -25,4 +25,21 @@ class PlayerTest {
         Report.in(folder).write(scenario, result);
         assertThat(page).hasContent("as it was");
     }
+
+    @Test
+    void aMissedPauseHasItsOwnVerdictAndHidesNoLoss() throws IOException {
+        assertThat(verdict(true, true)).isEqualTo(Result.Verdict.GOOD);
+        assertThat(verdict(false, true)).isEqualTo(Result.Verdict.SLOW);
+        assertThat(verdict(true, false)).isEqualTo(Result.Verdict.BAD);
+        assertThat(verdict(false, false)).isEqualTo(Result.Verdict.BAD);
+    }
+
+    private Result.Verdict verdict(boolean shortPause, boolean kept) throws IOException {
+        Scenario.Script script = trial -> {
+            trial.expectShortPause(shortPause, "V2: more than 200 ms without writes");
+            trial.expect(kept, "P1: a record is gone");
+        };
+        var options = new TrialOptions(1, 3, true, 1, "", Map.of());
+        return new Player(folder, Silence.STREAM).play(Scenario.of("T02", "planted", "P1 V2", 1, script), options).verdict();
+    }
 }
