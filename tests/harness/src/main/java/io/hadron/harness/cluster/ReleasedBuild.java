@@ -32,6 +32,10 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     public static final ReleasedBuild PREVIOUS =
             new ReleasedBuild("3112ca77", 11, "this build knows levels up to 11");
 
+    /** The latest released version. */
+    public static final ReleasedBuild LATEST =
+            new ReleasedBuild("88831c14", 12, "this build knows levels up to 12");
+
     private static final int IMPOSSIBLE = 3;
 
     private record Answer(int code, String out, String err) {}

@@ -83,7 +83,8 @@ public final class Lengths {
                     round("F104", 35, 10),
                     round("F105", 75, 0),
                     round("F106", 36, 0),
-                    round("F107", 90, 180));
+                    round("F107", 90, 180),
+                    round("F108", 60, 0));
 
     private Lengths() {}
 

@@ -3,6 +3,7 @@ package io.hadron.harness.scenario;
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
 import io.hadron.client.admin.LevelChange;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.harness.cluster.ClientProgram;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Contact;
@@ -14,7 +15,7 @@ import java.util.List;
 
 /**
  * Replaces nodes of a released version by the current version, and back, while clients of both
- * versions work. F90 and F102 use a whole cluster, F91 a single node.
+ * versions work. F91 uses a single node, and the others a whole cluster.
  */
 final class Upgrades {
     private static final String TODAY = "";
@@ -57,6 +58,13 @@ final class Upgrades {
                         "P1 C1 C2 C7; no failed call",
                         1,
                         Securing::play,
+                        Need.HISTORY),
+                Scenario.of(
+                        "F108",
+                        "rolling upgrade from the latest release, downgrade, and upgrade again",
+                        "P1 C1 C2 C7",
+                        1,
+                        trial -> play(trial, ReleasedBuild.LATEST, 3),
                         Need.HISTORY));
     }
 
@@ -76,7 +84,9 @@ final class Upgrades {
             replaceAll(trial, stage, released, "the released");
         }
         replaceAll(trial, stage, TODAY, "today's");
-        raiseLevel(trial, stage, build);
+        if (build.level() < FeatureLevel.NEWEST) {
+            raiseLevel(trial, stage, build);
+        }
         for (ClientProgram program : programs) {
             String complaint = program.finish();
             trial.expect(complaint == null, "a client fails: " + complaint);
