@@ -1,8 +1,8 @@
 package io.hadron.client;
 
+import static io.hadron.client.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.proto.ErrorCode;

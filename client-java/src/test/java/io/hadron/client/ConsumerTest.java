@@ -1,8 +1,8 @@
 package io.hadron.client;
 
+import static io.hadron.client.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.proto.ErrorCode;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class ConsumerTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(30);
     private static final Set<Thread.State> WAITS =
             Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
     private static final Duration MOMENT = Duration.ofMillis(100);

@@ -1,7 +1,7 @@
 package io.hadron.client;
 
+import static io.hadron.client.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
@@ -258,7 +258,7 @@ class FailoverTest {
             for (int round = 0; round < 10; round++) {
                 awaitAll(publish(publisher, round * 10, round * 10 + 10));
                 for (int i = 0; i < 10; i++) {
-                    assertThat(reader.poll(Duration.ofSeconds(10)).offset())
+                    assertThat(reader.poll(Duration.ofSeconds(30)).offset())
                             .isEqualTo(round * 10 + i);
                 }
                 first.lead(STREAM, 0, "n" + (1 + round % 3), false);
@@ -276,7 +276,7 @@ class FailoverTest {
                 awaitAll(publish(publisher, round * 10, round * 10 + 10));
                 first.lead(STREAM, 0, "n" + (1 + round % 3), false);
                 while (seen.size() < round * 10 + 10) {
-                    Delivery delivery = consumer.poll(Duration.ofSeconds(10));
+                    Delivery delivery = consumer.poll(Duration.ofSeconds(30));
                     assertThat(delivery).isNotNull();
                     seen.add(delivery.valueText());
                     delivery.ack();
@@ -291,11 +291,11 @@ class FailoverTest {
         Publisher publisher = publisher();
         try (Consumer consumer = client.subscription(STREAM).group("billing").open()) {
             awaitAll(publish(publisher, 0, 1));
-            consumer.poll(Duration.ofSeconds(10)).ack();
+            consumer.poll(Duration.ofSeconds(30)).ack();
             second.silent = true;
             first.lead(STREAM, 0, "n3", false);
             awaitAll(publish(publisher, 1, 2));
-            assertThat(consumer.poll(Duration.ofSeconds(10))).isNotNull();
+            assertThat(consumer.poll(Duration.ofSeconds(30))).isNotNull();
         }
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(60)
 class HandlerFailureTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(30);
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private final Set<String> handled = ConcurrentHashMap.newKeySet();

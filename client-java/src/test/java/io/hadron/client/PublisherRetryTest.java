@@ -1,5 +1,6 @@
 package io.hadron.client;
 
+import static io.hadron.client.Patience.await;
 import static io.hadron.client.Publishing.assertOffsets;
 import static io.hadron.client.Publishing.failureOf;
 import static io.hadron.client.Publishing.numbers;
@@ -7,7 +8,6 @@ import static io.hadron.client.Publishing.publish;
 import static io.hadron.client.Publishing.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;

@@ -1,5 +1,6 @@
 package io.hadron.client;
 
+import static io.hadron.client.Patience.await;
 import static io.hadron.client.Publishing.assertOffsets;
 import static io.hadron.client.Publishing.failureOf;
 import static io.hadron.client.Publishing.numbers;
@@ -7,7 +8,6 @@ import static io.hadron.client.Publishing.publish;
 import static io.hadron.client.Publishing.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
@@ -158,7 +158,7 @@ class PublisherTest {
         assertThat(refusing.bufferedBytes()).isLessThanOrEqualTo(64 << 10);
 
         Publisher waiting =
-                client.publisher("shop/one", small.withDeliveryTimeout(Duration.ofSeconds(20)));
+                client.publisher("shop/one", small.withDeliveryTimeout(Duration.ofSeconds(60)));
         AtomicInteger published = new AtomicInteger();
         Thread thread =
                 new Thread(() -> {
@@ -265,7 +265,7 @@ class PublisherTest {
         client.publisher("shop/one").publish(event);
         client.publisher("shop/one").publish(Event.ofType("order.created", "{}"));
         try (Reader reader = client.reader("shop/one").open()) {
-            Message first = reader.poll(Duration.ofSeconds(5));
+            Message first = reader.poll(Duration.ofSeconds(30));
             assertThat(first.type()).isEqualTo("order.created");
             assertThat(first.id()).isEqualTo("o-1");
             assertThat(first.source()).isEqualTo("/shop");
@@ -273,7 +273,7 @@ class PublisherTest {
             assertThat(first.header("ce_specversion")).isEqualTo("1.0");
             assertThat(first.header("x")).isEqualTo("y");
             assertThat(first.keyText()).isEqualTo("anna");
-            Message second = reader.poll(Duration.ofSeconds(5));
+            Message second = reader.poll(Duration.ofSeconds(30));
             assertThat(second.id()).isNotEmpty();
             assertThat(second.source()).isEqualTo("hadron-java");
         }

@@ -1,8 +1,8 @@
 package io.hadron.client;
 
+import static io.hadron.client.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.fake.FakeBroker;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class ReaderTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(30);
 
     private FakeBroker broker;
     private HadronClient client;

@@ -1,7 +1,7 @@
 package io.hadron.client;
 
+import static io.hadron.client.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
 import org.junit.jupiter.api.Test;

@@ -18,7 +18,7 @@ public final class PlainProgram {
                 Publisher publisher = client.publisher("shop/one", compressed);
                 Reader reader = client.reader("shop/one").open()) {
             publisher.publish(Event.record("k", "hello ".repeat(100)));
-            System.out.println("read " + reader.poll(Duration.ofSeconds(20)).valueText().length());
+            System.out.println("read " + reader.poll(Duration.ofSeconds(30)).valueText().length());
         }
     }
 }

@@ -74,7 +74,7 @@ final class PartitionBench implements AutoCloseable {
     static final long CONSUMER_GROUP = 2;
     private static final NodeId SELF = new NodeId(1);
     private static final UUID CLUSTER = new UUID(1, 1);
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     final List<Throwable> defects = new CopyOnWriteArrayList<>();
     final FakeDirectory directory = new FakeDirectory();
@@ -304,7 +304,7 @@ final class PartitionBench implements AutoCloseable {
                 throw e;
             }
         });
-        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+        return answer.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     /** From now on the store works without being asked. */

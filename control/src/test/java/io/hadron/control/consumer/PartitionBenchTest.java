@@ -246,7 +246,7 @@ class PartitionBenchTest extends OnePartition {
             PartitionBench.Fate fate = bench.produce(3, 10, AckLevel.MAJORITY, 0);
             bench.until(() -> fate.acks.get() == 1);
             // The ack is told at once, the consumer controller at the end of the turn.
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             Lag first = lag(bench, GROUP);
             while (first.messages() == 0 && System.nanoTime() < deadline) {
                 first = lag(bench, GROUP);

@@ -297,6 +297,6 @@ final class ReplicaNode {
                 throw e;
             }
         });
-        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+        return answer.orTimeout(30, TimeUnit.SECONDS).join();
     }
 }

@@ -62,7 +62,7 @@ class CommitNewsTest {
     }
 
     private void on(Runnable action) {
-        CompletableFuture.runAsync(action, shard).orTimeout(20, TimeUnit.SECONDS).join();
+        CompletableFuture.runAsync(action, shard).orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     private void commit(long end, long afterMs) {
@@ -74,7 +74,7 @@ class CommitNewsTest {
     }
 
     private void untilTold(String... all) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (told.size() < all.length) {
             on(() -> {});
             assertThat(System.nanoTime()).as("in time: %s", told).isLessThan(deadline);

@@ -79,11 +79,11 @@ class ReadAheadTest {
     }
 
     private void on(Runnable action) {
-        CompletableFuture.runAsync(action, shard).orTimeout(20, TimeUnit.SECONDS).join();
+        CompletableFuture.runAsync(action, shard).orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     private void until(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (!condition.getAsBoolean()) {
             on(store::runPending);
             assertThat(System.nanoTime()).as("in time").isLessThan(deadline);

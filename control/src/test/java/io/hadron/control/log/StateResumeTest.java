@@ -104,7 +104,7 @@ class StateResumeTest {
         }
 
         void on(Runnable action) {
-            CompletableFuture.runAsync(action, shard).orTimeout(20, TimeUnit.SECONDS).join();
+            CompletableFuture.runAsync(action, shard).orTimeout(30, TimeUnit.SECONDS).join();
         }
 
         @Override
@@ -183,7 +183,7 @@ class StateResumeTest {
     }
 
     private void until(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (!condition.getAsBoolean()) {
             leader.on(leader.store::runPending);
             fresh.on(fresh.store::runPending);

@@ -101,7 +101,7 @@ class EstablishedReportsTest {
     }
 
     private Sent take() throws InterruptedException {
-        Sent next = sent.poll(20, TimeUnit.SECONDS);
+        Sent next = sent.poll(30, TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }

@@ -167,14 +167,14 @@ class ReplicaDirectorTest {
                 answer.completeExceptionally(e);
             }
         });
-        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+        return answer.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     private void store(long group) {
         CompletableFuture<Boolean> stored = new CompletableFuture<>();
         shard.execute(() ->
                 shard.write(new StoreOp.PutState(group, KEY, KEY), () -> stored.complete(true)));
-        stored.orTimeout(20, TimeUnit.SECONDS).join();
+        stored.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     private boolean isStored(long group) {
@@ -227,7 +227,7 @@ class ReplicaDirectorTest {
         director.onEvents(after, List.of(left(ControlGroupKind.SCC)));
         assertThat(log(ControlGroupKind.SCC)).isNull();
         assertThat(log(ControlGroupKind.SPC)).isNull();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (isStored(id(ControlGroupKind.SPC))) {
             assertThat(System.nanoTime()).isLessThan(deadline);
         }

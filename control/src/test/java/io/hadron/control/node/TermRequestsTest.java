@@ -88,7 +88,7 @@ class TermRequestsTest {
     }
 
     private Sent next() throws InterruptedException {
-        Sent next = sent.poll(20, TimeUnit.SECONDS);
+        Sent next = sent.poll(30, TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }

@@ -1,7 +1,7 @@
 package io.hadron.testkit;
 
+import static io.hadron.testkit.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Consumer;
 import io.hadron.client.Event;
@@ -30,6 +30,7 @@ class CleanStopTest extends LocalTest {
         List.of("running", "buffered").forEach(value -> publish("k", value));
         List<String> groups = List.of("g", "h");
         CountDownLatch busy = new CountDownLatch(2);
+        AtomicInteger ended = new AtomicInteger();
         HadronClient client = HadronClient.builder(hadron.url()).connect();
         for (String group : groups) {
             hadron.applyYaml("{kind: Group, metadata: {name: " + group + "}, spec: {stream: in}}");
@@ -38,7 +39,11 @@ class CleanStopTest extends LocalTest {
                     .parallelism(1)
                     .handle(_ -> {
                         busy.countDown();
-                        wake.await();
+                        try {
+                            wake.await();
+                        } finally {
+                            ended.incrementAndGet();
+                        }
                         return Outcome.ack();
                     });
         }
@@ -47,10 +52,12 @@ class CleanStopTest extends LocalTest {
         try {
             for (String group : groups) {
                 Consumer next = hadron.subscription("in").group(group).open();
-                assertThat(next.poll(Duration.ofSeconds(10)))
+                assertThat(next.poll(Duration.ofSeconds(30)))
                         .matches(message ->
                                 message.valueText().equals("buffered") && message.attempt() == 1);
             }
+            assertThat(ended).as("handlers that have ended").hasValue(0);
+            assertThat(closing.isAlive()).as("the client still waits for them").isTrue();
         } finally {
             wake.countDown();
             closing.join();

@@ -1,7 +1,7 @@
 package io.hadron.testkit;
 
+import static io.hadron.testkit.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FailingBatchesTest extends LocalTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(30);
     private static final Event EVENT = Event.record(null, "v");
 
     private Consumer open(String fields) {

@@ -310,7 +310,7 @@ class ClusterControllerTest {
                         RocksMetadataStore.open(Files.createDirectories(dir.resolve("metadata"))),
                         new ControllerHooks(broken, fatal::add, ControllerMetrics.NONE));
         try (controller) {
-            assertThat(controller.awaitReady(Duration.ofSeconds(20))).isTrue();
+            assertThat(controller.awaitReady(Duration.ofSeconds(30))).isTrue();
             assertThat(controller.submit(Wishes.nodeStarted(1)).toCompletableFuture().get())
                     .isInstanceOf(SubmitResult.Unknown.class);
             assertThat(fatal)

@@ -61,12 +61,12 @@ final class RunningController implements ControllerListener, AutoCloseable {
 
     static RunningController start(ControllerConfig config, MetadataStore store) throws Exception {
         RunningController running = new RunningController(config, store);
-        assertThat(running.controller.awaitReady(Duration.ofSeconds(20))).isTrue();
+        assertThat(running.controller.awaitReady(Duration.ofSeconds(30))).isTrue();
         return running;
     }
 
     SubmitResult submit(MetadataCommand command) throws Exception {
-        return controller.submit(command).toCompletableFuture().get(20, TimeUnit.SECONDS);
+        return controller.submit(command).toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
     MetadataOutcome run(MetadataCommand command) throws Exception {

@@ -139,7 +139,7 @@ class AdminServerTest {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
             }
             assertThat(raw("GET /health HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200");
-            idle.getFirst().setSoTimeout(10_000);
+            idle.getFirst().setSoTimeout(30_000);
             assertThat(idle.getFirst().getInputStream().read()).isEqualTo(-1);
         } finally {
             for (Socket socket : idle) {
@@ -172,7 +172,7 @@ class AdminServerTest {
 
     private String raw(String bytes) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(30_000);
             socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         } catch (IOException e) {

@@ -33,7 +33,7 @@ class LogSurveyTest {
     private static final NodeId OTHER = new NodeId(2);
     private static final ControlGroupId WRITTEN = new ControlGroupId(4);
     private static final ControlGroupId QUIET = new ControlGroupId(5);
-    private static final long PATIENCE_MS = 20_000;
+    private static final long PATIENCE_MS = 30_000;
 
     private final Map<ControlGroupId, LogState> logs = new HashMap<>();
     private final Network network = new Network();

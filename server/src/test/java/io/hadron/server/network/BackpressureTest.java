@@ -3,6 +3,7 @@ package io.hadron.server.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Payload;
+import io.hadron.fixtures.time.Patience;
 import io.hadron.fixtures.wire.ShortLimit;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
@@ -16,7 +17,6 @@ import io.hadron.server.session.Session;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,12 +88,12 @@ class BackpressureTest {
         int count = 10;
         try (WireClient client = greeted(server.port())) {
             Thread sender = Thread.ofVirtual().start(() -> sendAll(client, count));
-            Awaitility.await().until(() -> pauses.get() == 1);
+            Patience.await().until(() -> pauses.get() == 1);
             int before = handler.held.size();
             assertThat(before).isBetween(3, 4);
             assertThat(server.inboundBytes()).isLessThanOrEqualTo(4 << 20);
             for (int answered = 0; answered < count; answered++) {
-                Awaitility.await().until(() -> !handler.held.isEmpty());
+                Patience.await().until(() -> !handler.held.isEmpty());
                 Request request = handler.held.remove();
                 handler.answer(request);
                 assertThat(client.read().payload()).hasSize(1 << 20);
@@ -116,12 +116,12 @@ class BackpressureTest {
     @Test
     void tellsPushersToWait() throws Exception {
         try (WireClient client = greeted(server.port())) {
-            Awaitility.await().until(() -> !handler.sessions.isEmpty());
+            Patience.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             AtomicLong pushed = new AtomicLong();
             int total = 48;
             pump(session, pushed, total);
-            Awaitility.await().until(() -> session.pendingBytes() > Limits.LOW_WATER_BYTES);
+            Patience.await().until(() -> session.pendingBytes() > Limits.LOW_WATER_BYTES);
             assertThat(session.pendingBytes()).isLessThan(3 << 20);
             for (int i = 0; i < total; i++) {
                 WireClient.Frame frame = client.read();
@@ -148,7 +148,7 @@ class BackpressureTest {
     @Test
     void closesWhoNeverReads() throws Exception {
         try (WireClient client = greeted(server.port())) {
-            Awaitility.await().until(() -> !handler.sessions.isEmpty());
+            Patience.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             AtomicInteger closed = new AtomicInteger();
             session.onClose(closed::incrementAndGet);
@@ -158,7 +158,7 @@ class BackpressureTest {
             }
             assertThat(session.isOpen()).isFalse();
             assertThat(buffers.usedBytes()).isLessThan(20 << 20);
-            Awaitility.await().until(() -> closed.get() == 1);
+            Patience.await().until(() -> closed.get() == 1);
             session.onClose(closed::incrementAndGet);
             assertThat(closed.get()).isEqualTo(2);
             session.push(1, ReadPush.getDefaultInstance(), List.of(buffers.allocate(100)));
@@ -178,7 +178,7 @@ class BackpressureTest {
             Thread pinging = Thread.ofVirtual().start(() -> pingUntilInterrupted(alive));
             assertThat(silent.read().failure().getCode()).isEqualTo(ErrorCode.TIMEOUT.number());
             assertThat(silent.ended()).isTrue();
-            Awaitility.await().until(() -> handler.sessions.size() == 1);
+            Patience.await().until(() -> handler.sessions.size() == 1);
             pinging.interrupt();
             pinging.join();
         }
@@ -222,7 +222,7 @@ class BackpressureTest {
         int threads = 4;
         int each = 2000;
         try (WireClient client = greeted(server.port())) {
-            Awaitility.await().until(() -> !handler.sessions.isEmpty());
+            Patience.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             for (int t = 1; t <= threads; t++) {
                 int channel = t;

@@ -2,6 +2,7 @@ package io.hadron.server.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.time.Patience;
 import io.hadron.fixtures.wire.ShortLimit;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
@@ -17,7 +18,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -272,7 +272,7 @@ class HostileFramesTest {
         for (WireClient client : clients) {
             client.close();
         }
-        Awaitility.await().until(() -> server.connections() == 0);
+        Patience.await().until(() -> server.connections() == 0);
         try (WireClient client = connect(true)) {
             client.raw(frame);
             assertThat(client.read().payload()).hasSize(500_000);
@@ -294,7 +294,7 @@ class HostileFramesTest {
                 assertThat(e).isNotInstanceOf(java.net.SocketTimeoutException.class);
             }
         }
-        Awaitility.await().until(() -> server.connections() == 0);
+        Patience.await().until(() -> server.connections() == 0);
         assertThat(server.inboundBytes()).isZero();
         try (WireClient client = connect(true)) {
             client.send(FrameKind.REQUEST, Method.PRODUCE, 1, null, new byte[7]);

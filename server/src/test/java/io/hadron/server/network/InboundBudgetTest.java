@@ -2,6 +2,7 @@ package io.hadron.server.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.time.Patience;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -9,7 +10,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class InboundBudgetTest {
@@ -89,7 +89,7 @@ class InboundBudgetTest {
                     });
         }
         go.countDown();
-        Awaitility.await()
+        Patience.await()
                 .until(() -> {
                     drain(releases);
                     return finished.get() == threads;

@@ -3,6 +3,7 @@ package io.hadron.server.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Failures;
+import io.hadron.fixtures.time.Patience;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
@@ -12,7 +13,6 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.proto.wire.Welcome;
 import io.hadron.server.config.ConfigLoader;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +98,6 @@ class NetworkServerTest {
             client.send(FrameKind.CLOSE, null, 7, null);
             assertThat(client.read().kind()).isEqualTo(FrameKind.ERROR);
         }
-        Awaitility.await().until(() -> handler.closed.get() == 1);
+        Patience.await().until(() -> handler.closed.get() == 1);
     }
 }

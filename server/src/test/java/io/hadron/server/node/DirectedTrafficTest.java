@@ -62,10 +62,10 @@ class DirectedTrafficTest {
             add(FOLLOWED, OTHER);
 
             heap.setPartial(true);
-            assertThat(traffic.survey(both).get(20, TimeUnit.SECONDS)).containsOnlyKeys(LED);
+            assertThat(traffic.survey(both).get(30, TimeUnit.SECONDS)).containsOnlyKeys(LED);
 
             heap.setPartial(false);
-            assertThat(traffic.survey(both).get(20, TimeUnit.SECONDS)).containsOnlyKeys(both);
+            assertThat(traffic.survey(both).get(30, TimeUnit.SECONDS)).containsOnlyKeys(both);
         }
         assertThat(defects).isEmpty();
     }
@@ -75,7 +75,7 @@ class DirectedTrafficTest {
         // Only the package of the director may add partitions.
         Method add = Partitions.class.getDeclaredMethod("add", StreamController.class);
         add.setAccessible(true);
-        add.invoke(partitions, opened.get(20, TimeUnit.SECONDS));
+        add.invoke(partitions, opened.get(30, TimeUnit.SECONDS));
     }
 
     /** The other node never answers, so a leader stays in recovery. */

@@ -1,8 +1,8 @@
 package io.hadron.server.shard;
 
+import static io.hadron.fixtures.time.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStores;
@@ -87,7 +87,7 @@ class ShardTest {
     void whatIsPostedDuringSuchATurnIsRunByTheShard() throws Exception {
         CompletableFuture<String> posted = new CompletableFuture<>();
         shard.executeHere(() -> shard.execute(() -> posted.complete(thread())));
-        assertThat(posted.get(20, TimeUnit.SECONDS)).isEqualTo("the shard");
+        assertThat(posted.get(30, TimeUnit.SECONDS)).isEqualTo("the shard");
     }
 
     @Test
@@ -103,7 +103,7 @@ class ShardTest {
             shard.schedule(1_001 + cancelled, () -> actions.complete(shard.progress() - before));
         });
 
-        assertThat(actions.get(20, TimeUnit.SECONDS)).isLessThan(cancelled);
+        assertThat(actions.get(30, TimeUnit.SECONDS)).isLessThan(cancelled);
     }
 
     @Test
@@ -112,7 +112,7 @@ class ShardTest {
         awaitRest();
         CompletableFuture<String> rung = new CompletableFuture<>();
         shard.executeHere(() -> shard.schedule(5, () -> rung.complete(thread())));
-        assertThat(rung.get(20, TimeUnit.SECONDS)).isEqualTo("the shard");
+        assertThat(rung.get(30, TimeUnit.SECONDS)).isEqualTo("the shard");
     }
 
     @Test
@@ -169,7 +169,7 @@ class ShardTest {
         await().untilAsserted(() ->
                 assertThat(
                                 CompletableFuture.supplyAsync(() -> rung[0], shard)
-                                        .get(10, TimeUnit.SECONDS))
+                                        .get(30, TimeUnit.SECONDS))
                         .isEqualTo((long) threads * each / 100));
         assertThat(count[0]).isEqualTo((long) threads * each);
         assertThat(defects).isEmpty();

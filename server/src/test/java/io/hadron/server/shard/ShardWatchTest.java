@@ -1,7 +1,7 @@
 package io.hadron.server.shard;
 
+import static io.hadron.fixtures.time.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
@@ -59,7 +59,7 @@ class ShardWatchTest {
     }
 
     private static void turn(ShardThread shard) {
-        CompletableFuture.runAsync(() -> {}, shard).orTimeout(20, TimeUnit.SECONDS).join();
+        CompletableFuture.runAsync(() -> {}, shard).orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     @Test

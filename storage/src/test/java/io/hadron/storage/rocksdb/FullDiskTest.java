@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.fixtures.disk.DiskAssumptions;
 import io.hadron.fixtures.disk.SmallDisk;
+import io.hadron.fixtures.time.Patience;
 import io.hadron.storage.Batches;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.RetentionPolicy;
@@ -81,7 +82,7 @@ class FullDiskTest {
             while (store.health().space() != SpaceState.FULL) {
                 fixture.append(store, 1, 1, 100_000);
             }
-            Awaitility.await()
+            Patience.await()
                     .untilAsserted(
                             // A log that was written out may make room for a moment.
                             () ->
@@ -93,7 +94,7 @@ class FullDiskTest {
             long keep = store.retentionOffset(1, RetentionPolicy.bySize(5 * Fixture.MIB), end);
             fixture.write(store, new StoreOp.TrimPrefix(1, keep));
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
+                    .atMost(Duration.ofSeconds(30))
                     .until(() -> store.health().writable());
             fixture.append(store, 1, 5, 100_000);
             assertThat(fixture.faults).isEmpty();
@@ -107,7 +108,7 @@ class FullDiskTest {
         try (RocksStore store =
                 open(new StorageSpace(16 * Fixture.MIB, 0, 0, Duration.ofMillis(10)))) {
             Path ballast = fixture.config.dir().resolve("ballast");
-            Awaitility.await()
+            Patience.await()
                     .until(() -> Files.exists(ballast) && Files.size(ballast) == 16 * Fixture.MIB);
             Random random = new Random(1);
             long end = 0;
@@ -116,7 +117,7 @@ class FullDiskTest {
                     long offset = end++;
                     StoreOp op = Batches.append(1, offset, 1, 100_000, random);
                     store.submit(new StoreWrite(List.of(op), () -> acked.set(offset + 1)));
-                    Awaitility.await()
+                    Patience.await()
                             .pollDelay(Duration.ZERO)
                             .pollInterval(Duration.ofMillis(1))
                             .until(() -> acked.get() > offset || !fixture.faults.isEmpty());

@@ -2,6 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.time.Patience;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.StoreOp;
@@ -14,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class PayloadRelocationTest {
     }
 
     private void awaitFiles(int most) {
-        Awaitility.await()
+        Patience.await()
                 .untilAsserted(
                         () -> assertThat(fixture.payloadFiles()).hasSizeLessThanOrEqualTo(most));
     }

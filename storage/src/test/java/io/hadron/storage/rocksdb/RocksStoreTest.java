@@ -3,6 +3,7 @@ package io.hadron.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.fixtures.time.Patience;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StorageConfig;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class RocksStoreTest extends StoreContract {
 
     @Override
     protected void settle(Store store) {
-        Awaitility.await()
+        Patience.await()
                 .pollDelay(java.time.Duration.ZERO)
                 .pollInterval(java.time.Duration.ofMillis(1))
                 .until(() -> store.metrics().queuedWrites() == 0 || !faults.isEmpty());

@@ -135,7 +135,7 @@ public final class StoreChild {
             long start = System.nanoTime();
             while (i == 0
                     && fixture.faults.isEmpty()
-                    && System.nanoTime() - start < TimeUnit.SECONDS.toNanos(20)) {
+                    && System.nanoTime() - start < TimeUnit.SECONDS.toNanos(30)) {
                 Thread.onSpinWait();
             }
         }

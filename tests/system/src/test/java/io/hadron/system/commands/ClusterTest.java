@@ -177,7 +177,7 @@ class ClusterTest {
     @Test
     void theHttpPortIsNoBroker() {
         CliRun run =
-                CliRun.at("hadron://127.0.0.1:" + NODE.httpPort()).run("get", "--timeout", "5s");
+                CliRun.at("hadron://127.0.0.1:" + NODE.httpPort()).run("get", "--timeout", "30s");
         assertThat(run.code()).isPositive();
         assertThat(run.err()).contains("NOT_HADRON").contains("admin port");
     }

@@ -1,8 +1,8 @@
 package io.hadron.system.commands;
 
+import static io.hadron.fixtures.time.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.hadron.cli.CliRun;
 import io.hadron.cli.session.ExitCode;

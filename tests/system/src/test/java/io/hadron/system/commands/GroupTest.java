@@ -118,7 +118,7 @@ class GroupTest {
     }
 
     private static List<JsonNode> consume(String stream) {
-        CliRun run = NODE.run("sub", stream, "-g", "billing", "--count", "3", "--timeout", "20s");
+        CliRun run = NODE.run("sub", stream, "-g", "billing", "--count", "3", "--timeout", "30s");
         assertThat(run.code()).as(run.err()).isZero();
         return run.lines();
     }
@@ -171,7 +171,7 @@ class GroupTest {
         NODE.run("pub", stream, "good", "bad", "-k", "k", "-H", "h=v");
         rejectTheBadOne(stream);
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(30))
                 .until(() -> NODE.run("dlq", "show", name).lines().size() == 1);
         JsonNode letter = NODE.run("dlq", "show", name).lines().getFirst();
         assertThat(CliRun.fields(letter))

@@ -1,7 +1,7 @@
 package io.hadron.system.commands;
 
+import static io.hadron.fixtures.time.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;

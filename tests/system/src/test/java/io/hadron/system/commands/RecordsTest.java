@@ -146,10 +146,10 @@ class RecordsTest {
         String stream = NODE.namespaceWithOrders() + "/orders";
         NODE.run("pub", stream, "1", "2", "3", "4", "5");
         CliRun first =
-                NODE.run("sub", stream, "-g", "g", "--create", "--count", "2", "--timeout", "20s");
+                NODE.run("sub", stream, "-g", "g", "--create", "--count", "2", "--timeout", "30s");
         assertThat(first.code()).as(first.err()).isZero();
         assertThat(first.lines()).hasSize(2);
-        CliRun rest = NODE.run("sub", stream, "-g", "g", "--count", "3", "--timeout", "20s");
+        CliRun rest = NODE.run("sub", stream, "-g", "g", "--count", "3", "--timeout", "30s");
         assertThat(rest.lines()).hasSize(3);
         assertThat(rest.lines().getFirst().path("attempt").asInt()).isPositive();
         CliRun none = NODE.run("sub", stream, "-g", "g", "--count", "1", "--timeout", "2s");

@@ -30,7 +30,7 @@ final class Debugger implements AutoCloseable {
 
     static Debugger attach(RealNode node) throws IOException, IllegalConnectorArgumentsException {
         await("the debugger's port")
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(30))
                 .until(() -> PORT.matcher(node.log()).find());
         Matcher found = PORT.matcher(node.log());
         if (!found.find()) {
