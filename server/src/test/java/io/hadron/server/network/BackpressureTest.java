@@ -14,6 +14,7 @@ import io.hadron.proto.wire.ReadPush;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.Session;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -171,16 +172,22 @@ class BackpressureTest {
     }
 
     private void closeTheSilent(int heartbeatMs) throws Exception {
-        server.close();
-        server = start(Transport.best(), CONFIG + "network: {heartbeat: " + heartbeatMs + "ms}\n");
+        restartWith(heartbeatMs);
         try (WireClient silent = greeted(server.port());
                 WireClient alive = greeted(server.port())) {
-            Thread pinging = Thread.ofVirtual().start(() -> pingUntilInterrupted(alive));
+            // The pings must keep their connection beyond its own three heartbeats.
+            long end = System.nanoTime() + 4_000_000L * heartbeatMs;
+            Patience.await()
+                    .pollInSameThread()
+                    .until(() -> {
+                        boolean over = System.nanoTime() > end && handler.sessions.size() < 2;
+                        alive.send(FrameKind.PING, null, 1, null);
+                        FrameKind answer = ShortLimit.spared(alive.read()).kind();
+                        assertThat(answer).isEqualTo(FrameKind.PONG);
+                        return over;
+                    });
             assertThat(silent.read().failure().getCode()).isEqualTo(ErrorCode.TIMEOUT.number());
             assertThat(silent.ended()).isTrue();
-            Patience.await().until(() -> handler.sessions.size() == 1);
-            pinging.interrupt();
-            pinging.join();
         }
     }
 
@@ -190,31 +197,28 @@ class BackpressureTest {
     }
 
     private void restOrNot(int heartbeatMs) throws Exception {
-        server.close();
-        server = start(Transport.best(), CONFIG + "network: {heartbeat: " + heartbeatMs + "ms}\n");
+        restartWith(heartbeatMs);
         Hello hello =
                 Hello.newBuilder().setMinVersion(1).setMaxVersion(1).setKnowsRest(true).build();
         try (WireClient idle = new WireClient(server.port());
                 WireClient consumer = new WireClient(server.port())) {
             idle.send(FrameKind.HELLO, null, 0, hello);
-            consumer.send(FrameKind.HELLO, null, 0, hello);
-            consumer.send(FrameKind.REQUEST, Method.SUBSCRIBE, 1, null);
+            // A single write keeps a stall from coming between the two frames.
+            var frames = new ByteArrayOutputStream();
+            frames.writeBytes(WireClient.frame(FrameKind.HELLO, null, 0, hello));
+            frames.writeBytes(WireClient.frame(FrameKind.REQUEST, Method.SUBSCRIBE, 1, null));
+            consumer.raw(frames.toByteArray());
             assertThat(idle.welcome().getRestMs()).isEqualTo(heartbeatMs * 5 / 2);
-            assertThat(idle.read().kind()).isEqualTo(FrameKind.PONG);
+            assertThat(ShortLimit.spared(idle.read()).kind()).isEqualTo(FrameKind.PONG);
             assertThat(consumer.readToEnd()).contains("nothing was received");
             assertThat(idle.readToEnd()).contains("a PING got no answer");
         }
     }
 
-    private static void pingUntilInterrupted(WireClient client) {
-        try {
-            while (!Thread.interrupted()) {
-                client.send(FrameKind.PING, null, 1, null);
-                client.read();
-            }
-        } catch (java.io.IOException | io.hadron.proto.frame.FrameException e) {
-            // Interrupted in a read.
-        }
+    private void restartWith(int heartbeatMs) throws Exception {
+        server.close();
+        String network = "network: {handshakeTimeout: 1m, heartbeat: " + heartbeatMs + "ms}\n";
+        server = start(Transport.best(), CONFIG + network);
     }
 
     @Test

@@ -236,12 +236,15 @@ class HostileFramesTest {
 
     @Test
     void lastingTrafficIsNotTakenForASlowFrame() throws Exception {
-        ShortLimit.from(200, this::sendForThreeTimeouts);
+        ShortLimit.from(500, this::sendForThreeTimeouts);
     }
 
     private void sendForThreeTimeouts(int timeoutMs) throws Exception {
         restart("1m", timeoutMs + "ms");
         try (WireClient client = connect(true)) {
+            // The first request loads classes. That takes time, but is no stall.
+            client.raw(frameOf(1 << 30));
+            assertThat(ShortLimit.spared(client.read()).kind()).isEqualTo(FrameKind.RESPONSE);
             client.raw(Arrays.copyOf(frameOf(0), 100));
             long end = System.nanoTime() + 3_000_000L * timeoutMs;
             for (int i = 0; System.nanoTime() < end; i++) {
@@ -249,7 +252,7 @@ class HostileFramesTest {
                 ByteBuffer bytes = ByteBuffer.allocate(frameOf(i).length);
                 bytes.put(frameOf(i), 100, bytes.capacity() - 100).put(frameOf(i + 1), 0, 100);
                 client.raw(bytes.array());
-                assertThat(client.read().head().correlation()).isEqualTo(1 + i);
+                assertThat(ShortLimit.spared(client.read()).head().correlation()).isEqualTo(1 + i);
             }
         }
     }

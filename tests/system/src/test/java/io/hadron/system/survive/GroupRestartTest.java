@@ -11,10 +11,8 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
-import io.hadron.fixtures.wire.ShortLimit;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Verdict;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -220,19 +218,14 @@ class GroupRestartTest {
 
     // ------------------------------------------------------------------ silence
 
+    /** Three heartbeats outlast the stalls of a busy machine, so living clients stay connected. */
+    private RealNode withShortHeartbeat() throws Exception {
+        return new RealNode(data).set("HADRON_NETWORK_HEARTBEAT", "2s").start();
+    }
+
     @Test
     void aConsumerThatFallsSilentLosesItsMessages() throws Exception {
-        ShortLimit.from(300, this::fallSilent);
-    }
-
-    private RealNode withHeartbeat(int ms) throws Exception {
-        return new RealNode(Files.createDirectory(data.resolve(ms + "ms")))
-                .set("HADRON_NETWORK_HEARTBEAT", ms + "ms")
-                .start();
-    }
-
-    private void fallSilent(int heartbeatMs) throws Exception {
-        try (RealNode node = withHeartbeat(heartbeatMs);
+        try (RealNode node = withShortHeartbeat();
                 HadronClient client = HadronClient.connect(node.url())) {
             define(client, "");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));
@@ -261,11 +254,7 @@ class GroupRestartTest {
 
     @Test
     void aStoppedClientProcessLosesItsMessages() throws Exception {
-        ShortLimit.from(300, this::stopClientProcess);
-    }
-
-    private void stopClientProcess(int heartbeatMs) throws Exception {
-        try (RealNode node = withHeartbeat(heartbeatMs);
+        try (RealNode node = withShortHeartbeat();
                 HadronClient client = HadronClient.connect(node.url())) {
             define(client, "");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));
