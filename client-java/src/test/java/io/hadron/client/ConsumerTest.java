@@ -20,9 +20,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -236,13 +236,9 @@ class ConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void slowHandlersDoNotLoseTheConnection() {
-        // A stalled machine exceeds a short heartbeat too.
-        assertThat(IntStream.of(50, 250, 1_250, 5_000).anyMatch(this::outlastsTenPings)).isTrue();
-    }
-
-    private boolean outlastsTenPings(int heartbeatMs) {
-        broker.heartbeatMs = heartbeatMs;
+        broker.heartbeatMs = 1_000;
         broker.hangUp();
         publish("shop/one", 1, Compression.NONE);
         int before = broker.connections.get();
@@ -252,10 +248,8 @@ class ConsumerTest {
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> broker.pings.get() >= pings + 10); // simulates a slow handler
             delivery.ackAndWait();
-        } catch (HadronException.StaleDelivery lost) {
-            return false;
         }
-        return broker.connections.get() == before;
+        assertThat(broker.connections).hasValue(before);
     }
 
     @Test

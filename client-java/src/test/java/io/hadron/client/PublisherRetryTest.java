@@ -148,6 +148,7 @@ class PublisherRetryTest {
         CompletableFuture<Receipt> first = publisher.publishAsync(Event.record("k", "1"));
         await().pollDelay(timeout.dividedBy(3))
                 .until(() -> broker.values("shop/one", 0).size() > before || first.isDone());
+        long begun = System.nanoTime();
         CompletableFuture<Receipt> second = publisher.publishAsync(Event.record("k", "2"));
         await().pollInterval(Duration.ofMillis(5))
                 .until(() -> broker.values("shop/one", 0).size() > before + 1 || first.isDone());
@@ -157,6 +158,13 @@ class PublisherRetryTest {
         broker.hangUp();
         Throwable failure = second.handle((receipt, thrown) -> thrown).join();
         if (!bothWaited || failure instanceof HadronException.TimedOut) {
+            List<String> stored = broker.values("shop/one", 0);
+            assertThat(stored.subList(before, stored.size())).doesNotHaveDuplicates();
+            if (bothWaited) {
+                assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                        .as("the second batch had its own time")
+                        .isGreaterThanOrEqualTo(timeout);
+            }
             return false;
         }
         assertThat(expired.outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);

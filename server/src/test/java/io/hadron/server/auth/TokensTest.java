@@ -84,6 +84,7 @@ class TokensTest extends RequiredNode {
     @Test
     void anIdleConnectionEndsWhenItsTokenExpires() throws Exception {
         for (int seconds = 1; ; seconds *= 2) { // a busy machine needs a longer lifetime to connect
+            long earliestEndMs = System.currentTimeMillis() + seconds * 1_000L;
             String token = expiring("brief" + seconds, Duration.ofSeconds(seconds));
             Line idle = line(token);
             if (idle.greeting.kind() == FrameKind.WELCOME) {
@@ -92,6 +93,8 @@ class TokensTest extends RequiredNode {
                 assertRefused(token, "expired at");
                 return;
             }
+            Line.assertFailure(idle.greeting, ErrorCode.UNAUTHORIZED, "expired at");
+            assertThat(System.currentTimeMillis()).isGreaterThanOrEqualTo(earliestEndMs);
         }
     }
 

@@ -258,10 +258,14 @@ class PeerNetworkTest {
                     1, new PeerPlace(TWO, new HostPort("127.0.0.1", proxy.port()), two.store(), 1));
             await("up", () -> one.network.isUp(TWO) && two.network.isUp(ONE));
 
+            long begun = System.nanoTime();
             proxy.reset(Way.OUTSIDE);
 
             await("again", () -> one.events.size() >= 3 && two.events.size() >= 3);
             if (one.events.contains("lost 2") || two.events.contains("lost 1")) {
+                assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun))
+                        .as("milliseconds that the link waited for a new connection")
+                        .isGreaterThanOrEqualTo(100);
                 return true;
             }
             assertThat(one.events).containsExactly("up 2 1", "down 2", "up 2 1");

@@ -16,10 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -85,9 +87,43 @@ class RecordFailoverTest {
         return records;
     }
 
-    /** The cluster may move the leader at any time, so the check is repeated. */
+    /** Waits for a state that nodes reach with a delay. An exception ends the wait. */
     private static void eventually(ThrowingRunnable check) {
         Awaitility.await().atMost(PATIENCE).pollInSameThread().untilAsserted(check);
+    }
+
+    /** The cluster may move the leader at any time, so a retriable refusal is no answer yet. */
+    private <T> T askLeader(Function<RawTopic, T> request, Function<T, Short> code) {
+        Callable<T> ask =
+                () -> {
+                    try (RawTopic topic = at(leader())) {
+                        return request.apply(topic);
+                    }
+                };
+        T answer =
+                Awaitility.await()
+                        .atMost(PATIENCE)
+                        .pollInSameThread()
+                        .until(ask, it -> !isRetriable(code.apply(it)));
+        assertError(code.apply(answer), Errors.NONE);
+        return answer;
+    }
+
+    private static boolean isRetriable(short code) {
+        return Errors.forCode(code).exception() instanceof RetriableException;
+    }
+
+    /** Appends a batch, deletes the log up to its first record, and returns the new start. */
+    private long appendAndDeleteFirst(String... values) {
+        var appended = askLeader(topic -> topic.produce(batchOf(values)), it -> it.errorCode());
+        long start = appended.baseOffset() + 1;
+        var deleted = askLeader(topic -> topic.deleteBefore(start), it -> it.errorCode());
+        assertThat(deleted.lowWatermark()).isEqualTo(start);
+        return start;
+    }
+
+    private long offsetAt(long timestamp) {
+        return askLeader(topic -> topic.list(timestamp), it -> it.errorCode()).offset();
     }
 
     @Test
@@ -99,6 +135,9 @@ class RecordFailoverTest {
                         follower.client().call(follower.producing(0, batchOf("a")), PRODUCE);
                 var refusal =
                         produced.responses().iterator().next().partitionResponses().getFirst();
+                if (refusal.errorCode() == 0 && leader() == leader) {
+                    throw new IllegalStateException("a follower has accepted a batch");
+                }
                 assertError(refusal.errorCode(), Errors.NOT_LEADER_OR_FOLLOWER);
                 assertThat(refusal.currentLeader().leaderId()).isEqualTo(leader);
                 assertThat(produced.nodeEndpoints().find(leader).port())
@@ -183,32 +222,17 @@ class RecordFailoverTest {
     @Test
     @Tag("slow")
     void aDeletionInsideABatchSurvivesTheRestartOfEachNode() {
-        AtomicLong start = new AtomicLong();
-        eventually(() -> {
-            try (RawTopic topic = at(leader())) {
-                start.set(topic.append(0, batchOf("a", "b")) + 1);
-                assertThat(topic.deleteBefore(start.get()).lowWatermark()).isEqualTo(start.get());
-            }
-        });
+        long start = appendAndDeleteFirst("a", "b");
         for (int node = 1; node <= 3; node++) {
             cluster.restart(node);
-            eventually(() -> {
-                try (RawTopic topic = at(leader())) {
-                    assertThat(topic.list(EARLIEST).offset()).isEqualTo(start.get());
-                }
-            });
+            assertThat(offsetAt(EARLIEST)).isEqualTo(start);
         }
     }
 
     @Test
     void theFollowersConfirmADeletionWithoutAnAppend() {
-        eventually(() -> {
-            try (RawTopic topic = at(leader())) {
-                long end = topic.append(0, batchOf("a")) + 1;
-                assertThat(topic.deleteBefore(end).lowWatermark()).isEqualTo(end);
-                assertThat(topic.list(LATEST).offset()).isEqualTo(end);
-            }
-        });
+        long end = appendAndDeleteFirst("a");
+        assertThat(offsetAt(LATEST)).isEqualTo(end);
     }
 
     private void keepFor(String ms) throws Exception {
