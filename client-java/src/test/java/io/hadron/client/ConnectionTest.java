@@ -146,7 +146,9 @@ class ConnectionTest {
                             method == Method.METADATA && calls.incrementAndGet() < 3
                                     ? ErrorCode.NOT_READY
                                     : null;
-            assertThat(client.publisher("s").partitions()).isEqualTo(1);
+            try (HadronClient patient = HadronClient.connect(broker.url())) {
+                assertThat(patient.publisher("s").partitions()).isEqualTo(1);
+            }
             broker.refuse = method -> ErrorCode.NOT_READY;
             assertThatThrownBy(() -> client.admin().status())
                     .isInstanceOf(HadronException.Unavailable.class)

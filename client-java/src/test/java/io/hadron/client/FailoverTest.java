@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,12 +190,13 @@ class FailoverTest {
         awaitAll(publish(publisher, 0, 1));
         first.lead(STREAM, 0, "n2", true);
         CompletableFuture<Receipt> receipt = publish(publisher, 1, 2).get(0);
-        // By now, a client that only polled would do so rarely.
         assertThat(receipt).isNotCompleted();
-        long begun = System.nanoTime();
+        // Polling cannot tell the client that the leader serves.
+        for (FakeBroker broker : List.of(first, second, third)) {
+            broker.refuse = method -> method == Method.METADATA ? ErrorCode.UNAVAILABLE : null;
+        }
         first.lead(STREAM, 0, "n2", false);
         receipt.join();
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(5));
         // The client may have tried this node once before it was ready.
         assertThat(second.produceRequests.get()).isBetween(1, 2);
     }
@@ -230,11 +232,12 @@ class FailoverTest {
     void aRefusalThatNamesTheLeaderIsEnough() {
         Publisher publisher = publisher();
         awaitAll(publish(publisher, 0, 10));
-        first.deaf = true;
+        // The metadata of all nodes stays old, so only the refusal names the new leader.
+        for (FakeBroker broker : List.of(first, second, third)) {
+            broker.deaf = true;
+        }
         second.lead(STREAM, 0, "n2", false);
-        long begun = System.nanoTime();
         awaitAll(publish(publisher, 10, 100));
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)).isLessThan(700);
         assertThat(first.values(STREAM, 0)).isEqualTo(numbers(100));
     }
 

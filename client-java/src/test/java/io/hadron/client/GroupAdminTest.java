@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,6 +34,12 @@ class GroupAdminTest {
         for (int i = 2; i < 6; i++) {
             first.lead(STREAM, i, i < 4 ? "n2" : "n3", false);
         }
+        client = HadronClient.connect(first.url());
+    }
+
+    /** Partial answers come at the timeout, and the healthy nodes must answer before it. */
+    private void useShortTimeout() {
+        client.close();
         client = HadronClient.builder(first.url()).requestTimeout(Duration.ofSeconds(1)).connect();
     }
 
@@ -60,7 +67,9 @@ class GroupAdminTest {
     }
 
     @Test
+    @Tag("slow")
     void partitionsWhoseLeaderDoesNotAnswerAreNamed() {
+        useShortTimeout();
         third.refuse = method -> method == Method.GROUP_DESCRIBE ? ErrorCode.UNAVAILABLE : null;
         GroupInfo group = client.admin().group(GROUP);
         assertThat(group.partitionCount()).isEqualTo(6);
@@ -74,7 +83,9 @@ class GroupAdminTest {
     }
 
     @Test
+    @Tag("slow")
     void partitionsWithoutALeaderAreNamed() {
+        useShortTimeout();
         first.lead(STREAM, 1, "n3", true);
         third.kill();
         GroupInfo group = client.admin().group(GROUP);
@@ -83,7 +94,9 @@ class GroupAdminTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatDoesNotKnowTheGroupYetIsMissing() {
+        useShortTimeout();
         third.refuse = method -> method == Method.GROUP_DESCRIBE ? ErrorCode.UNKNOWN_GROUP : null;
         GroupInfo group = client.admin().group(GROUP);
         assertThat(missing(group)).containsExactly(4, 5);
@@ -95,7 +108,9 @@ class GroupAdminTest {
     }
 
     @Test
+    @Tag("slow")
     void aChangeThatHasNotReachedAllPartitionsFailsAndNamesThem() {
+        useShortTimeout();
         third.refuse = method -> method == Method.GROUP_PAUSE ? ErrorCode.UNAVAILABLE : null;
         assertThatThrownBy(() -> client.admin().pause(GROUP))
                 .isInstanceOf(HadronException.Unavailable.class)

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -265,6 +266,7 @@ class NoticeTest {
     }
 
     @Test
+    @Tag("slow")
     void aLateAttemptGetsOnlyTheRestOfTheTimeout() {
         Duration timeout = Duration.ofSeconds(8);
         Duration refusing = Duration.ofSeconds(4);

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class PublisherRetryTest {
     }
 
     @Test
+    @Tag("slow")
     void expiryWithoutAnswerIsUnknownAndLaterBatchesWork() throws Exception {
         broker.onProduce = p -> OnProduce.IGNORE;
         Publisher publisher = client.publisher("shop/one", within(Duration.ofMillis(300)));

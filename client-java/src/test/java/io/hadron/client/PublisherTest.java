@@ -105,12 +105,14 @@ class PublisherTest {
 
     @Test
     void unknownStreamFailsAtOnceByName() {
-        long start = System.nanoTime();
-        assertThatThrownBy(() -> client.publisher("shop/nope"))
-                .isInstanceOf(HadronException.NotFound.class)
-                .hasMessageContaining("shop/nope")
-                .hasMessageContaining("UNKNOWN_STREAM");
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
+        // A client that retried until its timeout would exceed the limit of the test.
+        try (HadronClient patient =
+                HadronClient.builder(broker.url()).requestTimeout(Duration.ofHours(1)).connect()) {
+            assertThatThrownBy(() -> patient.publisher("shop/nope"))
+                    .isInstanceOf(HadronException.NotFound.class)
+                    .hasMessageContaining("shop/nope")
+                    .hasMessageContaining("UNKNOWN_STREAM");
+        }
     }
 
     @ParameterizedTest

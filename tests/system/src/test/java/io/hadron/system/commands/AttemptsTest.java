@@ -115,6 +115,7 @@ class AttemptsTest {
     }
 
     @Test
+    @Tag("slow")
     void waitingInTheBufferIsNoTimeToSettle() {
         try (HadronClient client = HadronClient.connect(NODE.url())) {
             String namespace = group(client, 12, ", maxDeliveries: 1, ackTimeout: 2s");
