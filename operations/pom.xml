@@ -34,11 +34,32 @@
       <artifactId>hadron-server</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.hadron</groupId>
-      <artifactId>hadron-testkit</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- A build that skips the tests does not make their fixtures. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hadron</groupId>
+          <artifactId>hadron-server</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.hadron</groupId>
+          <artifactId>hadron-testkit</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
