@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.server.certs.CertificateFolder;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class IdleConnectionsTest {
                         Map.entry("HADRON_LISTEN_TLS_AUTHORITIES", certs.authority().toString()),
                         Map.entry("HADRON_LISTEN_TLS_CLIENTS", "required"));
         IdleConnections idle;
-        try (HadronNode node = TlsNode.start(dir.resolve("data"), certs, settings)) {
+        try (InProcessNode node = TlsNode.start(dir.resolve("data"), certs, settings)) {
             Path token = dir.resolve("data/admin-token");
             await().atMost(PATIENCE).until(() -> Files.exists(token));
 
@@ -46,7 +46,7 @@ class IdleConnectionsTest {
         }
     }
 
-    private static IdleConnections open(HadronNode node, CertificateFolder certs, String token) {
+    private static IdleConnections open(InProcessNode node, CertificateFolder certs, String token) {
         AccessOptions access =
                 CommandLine.populateCommand(
                         new AccessOptions(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.bench.load.TlsNode;
 import io.hadron.server.certs.CertificateFolder;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ class ClientMemoryTest {
     void smallRecordsTakeAtMost256KiB(@TempDir Path dir) throws Exception {
         CertificateFolder certs = new CertificateFolder(dir.resolve("certs"));
         certs.create(List.of("localhost"), List.of());
-        try (HadronNode node = TlsNode.start(dir.resolve("data"), certs, Map.of())) {
+        try (InProcessNode node = TlsNode.start(dir.resolve("data"), certs, Map.of())) {
             String address = "127.0.0.1:" + node.port();
             ClientMemory.createStream("hadron://" + address);
             assertThat(ClientMemory.runSender(dir, "hadron://" + address, ClientMemory.STREAM))

@@ -21,15 +21,13 @@ import io.hadron.operations.job.ResultJson;
 import io.hadron.operations.plugin.PluginOperations;
 import io.hadron.operations.work.Document;
 import io.hadron.plugin.Factory;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import io.hadron.worker.load.Pushes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
@@ -62,7 +60,7 @@ class SecuredWorkerTest {
     private static final List<HadronClient> CLIENTS = new ArrayList<>();
 
     @TempDir static Path files;
-    private static HadronNode node;
+    private static InProcessNode node;
     private static HadronClient hadron;
     private static Pushes working;
     private static Pushes developer;
@@ -70,23 +68,9 @@ class SecuredWorkerTest {
     private static Worker worker;
 
     @BeforeAll
-    static void start(@TempDir Path data) throws Exception {
-        node =
-                HadronNode.start(
-                        ConfigLoader.fromEnvironment(
-                                Map.of(
-                                        "HADRON_NODE_DATA",
-                                        data.toString(),
-                                        "HADRON_LISTEN_PORT",
-                                        "0",
-                                        "HADRON_CONTROLLER_PORT",
-                                        "0",
-                                        "HADRON_ADMIN_ENABLED",
-                                        "false",
-                                        "HADRON_SECURITY_MODE",
-                                        "required")),
-                        "test");
-        hadron = connect(Files.readString(data.resolve("admin-token")).strip());
+    static void start() throws Exception {
+        node = new InProcessNode("admin.enabled=false", "security.mode=required");
+        hadron = connect(node.adminToken());
         apply(OBJECTS);
         working = with("work: true");
         developer = with("plugins: ['*']");
@@ -123,11 +107,7 @@ class SecuredWorkerTest {
     }
 
     private static HadronClient connect(String token) {
-        CLIENTS.add(
-                HadronClient.builder("hadron://127.0.0.1:" + node.port())
-                        .token(token)
-                        .eventLoops(1)
-                        .connect());
+        CLIENTS.add(node.builder().token(token).eventLoops(1).connect());
         return CLIENTS.getLast();
     }
 

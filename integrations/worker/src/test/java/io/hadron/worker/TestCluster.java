@@ -1,23 +1,19 @@
 package io.hadron.worker;
 
+import io.hadron.client.ClientBuilder;
 import io.hadron.client.HadronClient;
-import io.hadron.client.admin.ChangeSet;
-import io.hadron.launch.FileTrees;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.launch.LocalPorts;
+import io.hadron.server.fixture.InProcessCluster;
 import io.hadron.worker.context.Timing;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 
 /** A real node in the test's process. Share it in a class, and give each test a {@link Tenant}. */
-public final class TestCluster implements AutoCloseable {
+public final class TestCluster extends InProcessCluster {
     /** Short intervals. The group's ack timeout stays at ten seconds. */
     public static final Timing FAST =
             new Timing(
@@ -30,24 +26,21 @@ public final class TestCluster implements AutoCloseable {
                     Duration.ofMillis(200),
                     Duration.ofSeconds(30));
 
-    private final Path folder;
     private final AtomicInteger names = new AtomicInteger();
     private final List<Tenant> tenants = new CopyOnWriteArrayList<>();
-    private final int port;
     private final int advertised;
-    private final HadronClient client;
-    private HadronNode node;
 
-    private TestCluster(int wantedPort, int advertised) {
-        this.folder = unchecked(() -> Files.createTempDirectory("hadron-workers"));
+    private TestCluster(int port, int advertised) {
+        super(
+                1,
+                "admin.enabled=false",
+                "listen.port=" + port,
+                "listen.advertisedPort=" + advertised);
         this.advertised = advertised;
-        this.node = startNode(folder, wantedPort, advertised);
-        this.port = node.port();
-        this.client = HadronClient.connect(url());
     }
 
     public static TestCluster start() {
-        return new TestCluster(0, 0);
+        return new TestCluster(LocalPorts.free(), 0);
     }
 
     /** Starts a node whose clients connect through a proxy. */
@@ -55,48 +48,31 @@ public final class TestCluster implements AutoCloseable {
         return new TestCluster(port, proxyPort);
     }
 
-    private static HadronNode startNode(Path folder, int port, int advertised) {
-        Map<String, String> settings =
-                Map.of(
-                        "HADRON_NODE_DATA",
-                        folder.resolve("node").toString(),
-                        "HADRON_LISTEN_PORT",
-                        Integer.toString(port),
-                        "HADRON_LISTEN_ADVERTISED_PORT",
-                        Integer.toString(advertised),
-                        "HADRON_CONTROLLER_PORT",
-                        "0",
-                        "HADRON_ADMIN_ENABLED",
-                        "false");
-        return unchecked(() -> HadronNode.start(ConfigLoader.fromEnvironment(settings), "test"));
-    }
-
     /** Stops the node, runs the action, and starts the node with its data and its port. */
     public void withoutNode(Runnable action) {
-        node.close();
+        stop(1);
         try {
             action.run();
         } finally {
-            node = startNode(folder, port, advertised);
+            restart(1);
         }
     }
 
+    @Override
     public String url() {
-        return "hadron://127.0.0.1:" + (advertised == 0 ? port : advertised);
+        return "hadron://127.0.0.1:" + (advertised == 0 ? port(1) : advertised);
     }
 
-    public HadronClient client() {
-        return client;
+    /** Keeps the usual time limits, so that a client meets an outage as it would in production. */
+    @Override
+    public ClientBuilder builder() {
+        return HadronClient.builder(url());
     }
 
     /** Creates a namespace. */
     public Tenant namespace() {
         String name = "t" + names.incrementAndGet();
-        client.admin()
-                .apply(
-                        ChangeSet.of(
-                                "namespace.yaml",
-                                "{kind: Namespace, metadata: {name: " + name + "}}"));
+        apply("{kind: Namespace, metadata: {name: " + name + "}}");
         Tenant tenant = new Tenant(this, name, folder.resolve(name));
         tenants.add(tenant);
         return tenant;
@@ -105,30 +81,15 @@ public final class TestCluster implements AutoCloseable {
     public static void await(String what, Callable<Boolean> condition) {
         Awaitility.await(what)
                 .dontCatchUncaughtExceptions()
-                .atMost(Duration.ofSeconds(Long.getLong("hadron.test.patience", 90)))
+                .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
                 .until(condition);
     }
 
-    static <T> T unchecked(Callable<T> call) {
-        try {
-            return call.call();
-        } catch (Exception e) {
-            throw e instanceof RuntimeException unchecked
-                    ? unchecked
-                    : new IllegalStateException(e);
-        }
-    }
-
     @Override
-    public void close() {
+    public synchronized void close() {
         tenants.forEach(Tenant::close);
-        client.close();
-        node.close();
-        unchecked(() -> {
-            FileTrees.delete(folder);
-            return folder;
-        });
+        super.close();
     }
 }

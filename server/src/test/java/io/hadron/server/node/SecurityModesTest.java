@@ -10,6 +10,7 @@ import io.hadron.client.admin.SecurityStatus;
 import io.hadron.launch.LocalPorts;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.fixture.InProcessNode;
 import io.hadron.server.tls.TestTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +126,7 @@ class SecurityModesTest {
         if (running != null) {
             running.close();
         }
-        nodes.put(node, HadronNode.start(config(node, mode, secrets), "test"));
+        nodes.put(node, InProcessNode.startFrom(config(node, mode, secrets)));
     }
 
     private void assertNoRecovery(String mode, String secret, String words) {

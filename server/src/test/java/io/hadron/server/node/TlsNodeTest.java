@@ -14,6 +14,7 @@ import io.hadron.server.certs.CertificateFolder;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.config.TlsConfig.Clients;
+import io.hadron.server.fixture.InProcessNode;
 import io.hadron.server.tls.TestTls;
 import java.io.IOException;
 import java.net.Socket;
@@ -43,8 +44,8 @@ class TlsNodeTest {
         folder = TestTls.create(temporary.resolve("certs"));
         adminFolder = TestTls.create(temporary.resolve("admin-certs"));
         node =
-                HadronNode.start(
-                        config("data", TestTls.yaml(folder, "localhost", Clients.NONE)), "test");
+                InProcessNode.startFrom(
+                        config("data", TestTls.yaml(folder, "localhost", Clients.NONE)));
         Path file = temporary.resolve("data/admin-token");
         TestTls.await().until(() -> Files.exists(file));
         token = Files.readString(file).strip();
@@ -148,9 +149,8 @@ class TlsNodeTest {
     @Test
     void refusesToStartWithUnusableSettings() {
         assertThatThrownBy(() ->
-                        HadronNode.start(
-                                config("never", TestTls.yaml(folder, "missing", Clients.NONE)),
-                                "test"))
+                        InProcessNode.startFrom(
+                                config("never", TestTls.yaml(folder, "missing", Clients.NONE))))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageContainingAll("listen.tls", "node-missing.pem does not exist");
         assertThat(temporary.resolve("never")).doesNotExist();

@@ -10,11 +10,8 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
 import io.hadron.client.Receipt;
-import io.hadron.client.admin.ChangeSet;
 import io.hadron.proto.ErrorCode;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
-import java.nio.file.Path;
+import io.hadron.server.fixture.InProcessNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,41 +22,29 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A stream is changed while publishers and readers of it are open. */
 @Timeout(120)
 class OpenPublisherTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
-    private HadronNode node;
+    private InProcessNode node;
     private HadronClient client;
 
     @BeforeEach
-    void start(@TempDir Path data) throws Exception {
-        Map<String, String> settings =
-                Map.of(
-                        "HADRON_NODE_DATA", data.resolve("node").toString(),
-                        "HADRON_LISTEN_PORT", "0",
-                        "HADRON_CONTROLLER_PORT", "0",
-                        "HADRON_ADMIN_ENABLED", "false");
-        node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
-        client = HadronClient.connect("hadron://127.0.0.1:" + node.port());
+    void start() {
+        node = new InProcessNode("admin.enabled=false");
+        client = node.client();
         apply("partitions: 1");
     }
 
     @AfterEach
     void stop() {
-        client.close();
         node.close();
     }
 
     private void apply(String spec) {
-        client.admin()
-                .apply(
-                        ChangeSet.of(
-                                "orders.yaml",
-                                "{kind: Stream, metadata: {name: orders}, spec: {" + spec + "}}"));
+        node.apply("Stream", "orders", spec);
     }
 
     /** Two publishers, one of which was there before: no key has two places after the change. */
@@ -74,7 +59,7 @@ class OpenPublisherTest {
             }
             apply("partitions: 3");
             Map<String, Integer> places = new HashMap<>();
-            try (HadronClient other = HadronClient.connect("hadron://127.0.0.1:" + node.port());
+            try (HadronClient other = node.builder().connect();
                     Publisher fresh = other.publisher("orders")) {
                 for (int i = 0; i < 50; i++) {
                     places.put("k" + i, fresh.publish(Event.record("k" + i, "new")).partition());

@@ -8,69 +8,39 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
-import io.hadron.client.admin.ChangeSet;
-import io.hadron.launch.LocalPorts;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** A node in this process that can be restarted, with a client. */
-public final class RunningNode implements AutoCloseable {
+public final class RunningNode extends InProcessNode {
     static final String EVENTS = "_hadron/events";
     static final String AUDIT = "_hadron/audit";
     static final String METRICS = "_hadron/metrics";
 
-    final Map<String, String> settings = new HashMap<>();
-    final String address;
     public HadronClient client;
     String token = "";
-    private @Nullable HadronNode node;
 
-    public RunningNode(Path data, Map<String, String> more) throws Exception {
-        for (String port : List.of("LISTEN", "CONTROLLER", "PEER")) {
-            settings.put("HADRON_" + port + "_PORT", Integer.toString(LocalPorts.free()));
-        }
-        settings.put("HADRON_NODE_DATA", data.toString());
-        settings.put("HADRON_ADMIN_ENABLED", "false");
-        settings.put("HADRON_STORAGE_RETENTION_INTERVAL", "1s");
-        settings.putAll(more);
-        address = "127.0.0.1:" + settings.get("HADRON_LISTEN_PORT");
-        start();
-    }
-
-    public void restart() throws Exception {
-        close();
-        start();
-    }
-
-    private void start() throws Exception {
-        node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
+    public RunningNode(Path data, Map<String, String> more) {
+        super(data, withDefaults(more, "admin.enabled=false", "storage.retentionInterval=1s"));
         client = connect(token);
     }
 
-    HadronClient connect(String secret) {
-        var builder =
-                HadronClient.builder("hadron://" + address)
-                        .connectTimeout(Duration.ofSeconds(90))
-                        .requestTimeout(Duration.ofSeconds(90));
-        return (secret.isEmpty() ? builder : builder.token(secret)).connect();
+    /** Also replaces the client with one that presents {@link #token}. */
+    @Override
+    public void restart(String... changes) {
+        client.close();
+        super.restart(changes);
+        client = connect(token);
     }
 
-    static ChangeSet document(String kind, String name, String spec) {
-        return ChangeSet.of(
-                "test.yaml",
-                "{kind: %s, metadata: {name: %s}, spec: {%s}}".formatted(kind, name, spec));
-    }
-
-    public void apply(String kind, String name, String spec) {
-        client.admin().apply(document(kind, name, spec));
+    @Override
+    public synchronized HadronClient client() {
+        return client;
     }
 
     void publish(String stream) {
@@ -120,17 +90,12 @@ public final class RunningNode implements AutoCloseable {
     }
 
     static void soon(Runnable check) {
-        await().atMost(Duration.ofSeconds(90))
-                .pollInterval(Duration.ofMillis(100))
-                .untilAsserted(check::run);
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(100)).untilAsserted(check::run);
     }
 
     @Override
-    public void close() {
-        if (node != null) {
-            client.close();
-            node.close();
-            node = null;
-        }
+    public synchronized void close() {
+        client.close();
+        super.close();
     }
 }

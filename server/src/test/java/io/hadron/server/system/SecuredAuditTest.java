@@ -50,9 +50,8 @@ class SecuredAuditTest {
                             .map(Message::subject)
                             .contains("Token/ci", "User/ann"));
 
-            node.settings.put("HADRON_SECURITY_MODE", "required");
             node.token = admin;
-            node.restart();
+            node.restart("security.mode=required");
             refuse(node, viewer);
             assertThat(node.values(AUDIT).toString())
                     .doesNotContain(viewer, admin, PASSWORD, "hadron_wrong");

@@ -35,7 +35,7 @@ class SystemStreamsClusterTest {
         Map<String, String> settings =
                 new HashMap<>(Map.of("HADRON_CLUSTER_SECRET", "s".repeat(32)));
         if (!nodes.isEmpty()) {
-            settings.put("HADRON_CLUSTER_JOIN", nodes.getFirst().address);
+            settings.put("HADRON_CLUSTER_JOIN", nodes.getFirst().address());
         }
         nodes.add(new RunningNode(data.resolve("node" + nodes.size()), settings));
         return nodes.getLast();

@@ -180,6 +180,6 @@ class SystemStreamsTest {
                         .filteredOn(json -> json.contains("READ_OPEN") && json.contains("quiet"))
                         .hasSizeGreaterThanOrEqualTo(2));
         assertThat(node.namespacesIn(AUDIT)).doesNotContain("gap");
-        assertThat(Path.of(node.settings.get("HADRON_NODE_DATA"), "audit-queue.gz")).exists();
+        assertThat(node.data().resolve("audit-queue.gz")).exists();
     }
 }

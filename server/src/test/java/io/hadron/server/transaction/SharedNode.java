@@ -12,18 +12,14 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
-import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.proto.ErrorCode;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,7 +29,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** One node for all tests of a class. Each test has its own streams and its own client. */
 @Timeout(120)
@@ -41,28 +36,14 @@ abstract class SharedNode {
     static final Duration SOON = Duration.ofSeconds(30);
 
     private static final AtomicInteger NAMES = new AtomicInteger();
-    private static HadronNode node;
+    private static InProcessNode node;
 
     final List<String> notices = new CopyOnWriteArrayList<>();
     final HadronClient client = connect();
 
     @BeforeAll
-    static void start(@TempDir Path data) throws Exception {
-        node =
-                HadronNode.start(
-                        ConfigLoader.fromEnvironment(
-                                Map.of(
-                                        "HADRON_NODE_DATA",
-                                        data.resolve("node").toString(),
-                                        "HADRON_LISTEN_PORT",
-                                        "0",
-                                        "HADRON_CONTROLLER_PORT",
-                                        "0",
-                                        "HADRON_ADMIN_ENABLED",
-                                        "false",
-                                        "HADRON_STORAGE_RETENTION_INTERVAL",
-                                        "1s")),
-                        "test");
+    static void start() {
+        node = new InProcessNode("admin.enabled=false", "storage.retentionInterval=1s");
     }
 
     @AfterAll
@@ -76,7 +57,8 @@ abstract class SharedNode {
     }
 
     final HadronClient connect() {
-        return HadronClient.builder("hadron://127.0.0.1:" + node.port())
+        return HadronClient.builder(node.url())
+                .connectTimeout(InProcessNode.PATIENCE)
                 .name("tester")
                 .onNotice(notices::add)
                 .connect();
@@ -95,12 +77,7 @@ abstract class SharedNode {
     }
 
     final String apply(String kind, String name, String spec) {
-        client.admin()
-                .apply(
-                        ChangeSet.of(
-                                "test.yaml",
-                                "{kind: %s, metadata: {name: %s}, spec: {%s}}"
-                                        .formatted(kind, name, spec)));
+        client.admin().apply(InProcessNode.document(kind, name, spec));
         return name;
     }
 
@@ -154,7 +131,7 @@ abstract class SharedNode {
     }
 
     static void until(java.util.concurrent.Callable<Boolean> condition) {
-        await().atMost(SOON).pollInterval(Duration.ofMillis(10)).until(condition);
+        await().atMost(InProcessNode.PATIENCE).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 
     static HadronException assertRefused(ErrorCode code, Runnable call) {

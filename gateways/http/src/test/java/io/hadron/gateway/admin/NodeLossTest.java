@@ -6,10 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.TestNode;
-import io.hadron.launch.LocalPorts;
-import java.net.URI;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -20,15 +16,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 class NodeLossTest {
 
-    @AutoClose private final TestNode first = TestNode.start(settings("first"));
+    @AutoClose private final TestNode first = start("first", "");
     private final Http http = first.http();
     private final JsonNode paths = http.get("/openapi.json").ok().path("paths");
 
     @Test
     void aNodeIsDrainedLostAndRemoved() {
-        Map<String, String> second = settings("second");
-        second.put("HADRON_CLUSTER_JOIN", URI.create(first.url()).getAuthority());
-        try (TestNode _ = TestNode.start(second)) {
+        try (TestNode _ = start("second", first.address())) {
             until(() -> state().equals("up"));
             assertDescribed(http.post("/nodes/2/drain").ok(), schema("/nodes/{id}/drain"));
             http.post("/nodes/2/uncordon").ok();
@@ -63,20 +57,12 @@ class NodeLossTest {
         assertThat(http.get("/streams?namespace=_hadron").text()).doesNotContain("audit");
     }
 
-    private static Map<String, String> settings(String id) {
-        Map<String, String> settings =
-                new HashMap<>(
-                        Map.of(
-                                "HADRON_NODE_ID",
-                                id,
-                                "HADRON_CLUSTER_SECRET",
-                                "the secret of two nodes",
-                                "HADRON_PEER_TIMEOUT",
-                                "30s"));
-        for (String port : List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")) {
-            settings.put("HADRON_" + port + "_PORT", Integer.toString(LocalPorts.free()));
-        }
-        return settings;
+    private static TestNode start(String id, String join) {
+        return new TestNode(
+                "node.id=" + id,
+                "cluster.secret=the secret of two nodes",
+                "cluster.join=" + join,
+                "peer.timeout=30s");
     }
 
     private String state() {

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.gateway.Reply;
 import io.hadron.gateway.TestNode;
-import io.hadron.launch.LocalPorts;
 import io.hadron.proto.tls.TlsFiles;
 import io.hadron.server.certs.CertificateFolder;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -20,12 +18,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AutoClose;
@@ -52,10 +47,10 @@ class ContainerClusterTest {
     void oneSessionReachesAllPartitionsThroughEitherNode() throws Exception {
         advertised.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         certificates().create(List.of("broker.example", "127.0.0.1"), List.of());
-        try (HadronNode first = start("a", "");
-                HadronNode second = start("b", "127.0.0.1:" + first.port());
+        try (InProcessNode first = start("a", "");
+                InProcessNode second = start("b", first.address());
                 HttpClient https = https()) {
-            String token = Files.readString(folder.resolve("a/admin-token")).strip();
+            String token = first.adminToken();
             Browser stranger = new Browser(https, first, "none=1");
             stranger.send("POST", "/topics/_hadron.gateway.2", "x").error(401);
             String cookie =
@@ -114,7 +109,7 @@ class ContainerClusterTest {
         }
     }
 
-    private record Browser(HttpClient https, HadronNode node, String cookie) {
+    private record Browser(HttpClient https, InProcessNode node, String cookie) {
         Reply send(String method, String path, String body) throws Exception {
             var request =
                     HttpRequest.newBuilder(
@@ -131,27 +126,21 @@ class ContainerClusterTest {
         }
     }
 
-    private HadronNode start(String name, String join) throws Exception {
+    private InProcessNode start(String name, String join) throws Exception {
         CertificateFolder files = certificates();
-        Map<String, String> settings = new HashMap<>();
-        BiConsumer<String, Object> set =
-                (key, value) -> settings.put("HADRON_" + key, value.toString());
-        List.of("LISTEN", "ADMIN", "PEER").forEach(port -> set.accept(port + "_PORT", 0));
-        set.accept("CONTROLLER_PORT", LocalPorts.free());
-        set.accept("NODE_ID", name);
-        set.accept("NODE_DATA", folder.resolve(name));
-        set.accept("SECURITY_MODE", "required");
-        set.accept("CLUSTER_SECRET", Files.readString(files.secret()));
-        set.accept("CLUSTER_JOIN", join);
-        set.accept("PEER_TIMEOUT", "30s");
-        set.accept("LISTEN_ADVERTISED_PORT", advertised.getLocalPort());
-        set.accept("LISTEN_TLS_CERTIFICATE", files.nodeCertificate("broker.example"));
-        set.accept("LISTEN_TLS_KEY", files.nodeKey("broker.example"));
-        set.accept("LISTEN_TLS_AUTHORITIES", files.authority());
-        set.accept("LISTEN_TLS_CLIENTS", "required");
-        set.accept("ADMIN_TLS_CERTIFICATE", files.nodeCertificate("127.0.0.1"));
-        set.accept("ADMIN_TLS_KEY", files.nodeKey("127.0.0.1"));
-        return HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
+        return new InProcessNode(
+                "node.id=" + name,
+                "security.mode=required",
+                "cluster.secret=" + Files.readString(files.secret()),
+                "cluster.join=" + join,
+                "peer.timeout=30s",
+                "listen.advertisedPort=" + advertised.getLocalPort(),
+                "listen.tls.certificate=" + files.nodeCertificate("broker.example"),
+                "listen.tls.key=" + files.nodeKey("broker.example"),
+                "listen.tls.authorities=" + files.authority(),
+                "listen.tls.clients=required",
+                "admin.tls.certificate=" + files.nodeCertificate("127.0.0.1"),
+                "admin.tls.key=" + files.nodeKey("127.0.0.1"));
     }
 
     private HttpClient https() throws Exception {

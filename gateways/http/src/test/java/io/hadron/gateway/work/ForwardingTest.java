@@ -5,62 +5,37 @@ import static io.hadron.gateway.work.Shop.ACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.gateway.Http;
 import io.hadron.gateway.TestNode;
-import io.hadron.launch.LocalPorts;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
-import java.net.URI;
-import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class ForwardingTest {
-    private static Map<String, String> settings(String id) {
-        Map<String, String> settings =
-                new HashMap<>(
-                        Map.of(
-                                "HADRON_NODE_ID",
-                                id,
-                                "HADRON_SECURITY_MODE",
-                                "required",
-                                "HADRON_CLUSTER_SECRET",
-                                "a secret for tests only, long enough for any mode"));
-        for (String port : List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")) {
-            settings.put("HADRON_" + port + "_PORT", Integer.toString(LocalPorts.free()));
-        }
-        return settings;
+    private static TestNode start(String id, String join) {
+        return new TestNode(
+                "node.id=" + id,
+                "security.mode=required",
+                "cluster.secret=a secret for tests only, long enough for any mode",
+                "cluster.join=" + join);
     }
 
     @Test
-    void ticketsWorkOnEveryNodeUntilTheirOwnStops(@TempDir Path data) throws Exception {
-        try (TestNode first = TestNode.start(settings("first"))) {
-
-            Map<String, String> settings = settings("second");
-            settings.put("HADRON_NODE_DATA", data.toString());
-            settings.put("HADRON_CLUSTER_JOIN", URI.create(first.url()).getAuthority());
+    void ticketsWorkOnEveryNodeUntilTheirOwnStops() throws Exception {
+        try (TestNode first = start("first", "")) {
             Shop here;
             JsonNode held;
             CompletableFuture<Integer> waiting;
-            try (HadronNode second =
-                    HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
+            try (TestNode second = start("second", first.address())) {
                 // The partition must stay on the node that goes on.
                 first.http().post("/nodes/2/cordon").ok();
                 Shop admin = Shop.on(first, "replicas: 1", "");
                 String token = admin.token("a");
                 here = admin.through(first.http(token));
-                Shop there =
-                        admin.through(
-                                Http.at("http://127.0.0.1:" + second.adminPort())
-                                        .with("Authorization", "Bearer " + token));
+                Shop there = admin.through(second.http(token));
                 until(() -> there.http().post(there.group() + "wait=0s").status() == 200);
                 admin.publish(Collections.nCopies(201, "a").toArray(String[]::new));
                 List<JsonNode> items = there.many(200);

@@ -8,9 +8,7 @@ import io.hadron.client.Consumer;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
-import io.hadron.server.node.NodeStartException;
+import io.hadron.server.fixture.InProcessNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,22 +63,13 @@ final class OutputFacts implements AutoCloseable {
 
     private final Facts facts = new Facts();
     private final ObjectMapper json = new ObjectMapper();
-    private final HadronNode node;
+    private final InProcessNode node;
 
-    private OutputFacts(Path data) throws NodeStartException, InterruptedException {
-        node =
-                HadronNode.start(
-                        ConfigLoader.fromEnvironment(
-                                Map.of(
-                                        "HADRON_NODE_DATA", data.toString(),
-                                        "HADRON_LISTEN_PORT", "0",
-                                        "HADRON_ADMIN_PORT", "0",
-                                        "HADRON_CONTROLLER_PORT", "0",
-                                        "HADRON_PEER_PORT", "0")),
-                        "test");
+    private OutputFacts(Path data) {
+        node = new InProcessNode(data);
     }
 
-    static Facts all(Path data) throws NodeStartException, InterruptedException, IOException {
+    static Facts all(Path data) throws InterruptedException, IOException {
         try (OutputFacts outputs = new OutputFacts(data.resolve("node"))) {
             outputs.addCommands(data);
             outputs.addMetrics();
@@ -144,7 +133,7 @@ final class OutputFacts implements AutoCloseable {
     }
 
     private void makeDeadLetter() {
-        try (HadronClient client = HadronClient.connect(url())) {
+        try (HadronClient client = node.builder().connect()) {
             try (Consumer billing = client.subscription("shop/orders").group("billing").open()) {
                 Objects.requireNonNull(billing.poll(PATIENCE)).reject("as a test");
             }
@@ -152,10 +141,6 @@ final class OutputFacts implements AutoCloseable {
                 Objects.requireNonNull(letters.poll(PATIENCE));
             }
         }
-    }
-
-    private String url() {
-        return "hadron://" + ADDRESS + ":" + node.port();
     }
 
     /** Runs a command. What it ends with is a promise too. */
@@ -168,7 +153,7 @@ final class OutputFacts implements AutoCloseable {
                         out,
                         new PrintStream(err, true, StandardCharsets.UTF_8),
                         Map.of(
-                                "HADRON_URL", url(),
+                                "HADRON_URL", node.url(),
                                 "XDG_CONFIG_HOME", "/nonexistent",
                                 "HOME", "/nonexistent"),
                         Env.Terminals.NONE);
@@ -207,7 +192,7 @@ final class OutputFacts implements AutoCloseable {
     }
 
     private String page(String path) throws IOException, InterruptedException {
-        URI page = URI.create("http://" + ADDRESS + ":" + node.adminPort() + path);
+        URI page = URI.create(node.base() + path);
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(
                             HttpRequest.newBuilder(page).build(),

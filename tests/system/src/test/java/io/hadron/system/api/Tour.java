@@ -11,14 +11,12 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Transaction;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.operations.Json;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,37 +50,25 @@ final class Tour implements AutoCloseable {
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final HadronNode node;
-    private final HadronNode source;
+    private final InProcessNode node;
+    private final InProcessNode source;
     private final String token;
     private final HadronClient client;
     private final Map<String, String> tickets = new HashMap<>();
     private final Map<String, Transaction> transactions = new HashMap<>();
 
     Tour(Path data) throws Exception {
-        node = start(data, "required");
-        source = start(data.resolveSibling("source"), "open");
+        node = new InProcessNode(data, "security.mode=required");
+        source = new InProcessNode();
         fillSource();
-        token = Files.readString(data.resolve("admin-token")).strip();
-        client = HadronClient.builder(url()).token(token).connectTimeout(PATIENCE).connect();
+        token = node.adminToken();
+        client = node.client();
         document = send(new Step(List.of("GET /openapi.json")));
         var _ = client.topics().respond("echo", _ -> Event.record("k", "49"));
     }
 
-    private static HadronNode start(Path data, String mode) throws Exception {
-        Map<String, String> settings =
-                new HashMap<>(
-                        Map.of("HADRON_NODE_DATA", data.toString(), "HADRON_SECURITY_MODE", mode));
-        List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")
-                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
-        return HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
-    }
-
     private void fillSource() {
-        try (HadronClient far =
-                HadronClient.builder("hadron://127.0.0.1:" + source.port())
-                        .connectTimeout(PATIENCE)
-                        .connect()) {
+        try (HadronClient far = source.builder().connect()) {
             for (String namespace : List.of(SHOP, TWIN)) {
                 String documents =
                         """
@@ -96,10 +82,6 @@ final class Tour implements AutoCloseable {
                 far.admin().apply(ChangeSet.of("source", documents).withNamespace(namespace));
             }
         }
-    }
-
-    private String url() {
-        return "hadron://127.0.0.1:" + node.port();
     }
 
     void play(Step step) throws Exception {
@@ -130,7 +112,7 @@ final class Tour implements AutoCloseable {
     private Step in(String namespace, Step step) {
         Step moved =
                 step.with(SHOP, namespace)
-                        .with("SOURCE", "127.0.0.1:" + source.port())
+                        .with("SOURCE", source.address())
                         .with("TICKET", tickets.getOrDefault(namespace, ""));
         return step.target().contains("TX")
                 ? moved.with("TX", transactions.computeIfAbsent(namespace, this::begin).id())
@@ -157,7 +139,7 @@ final class Tour implements AutoCloseable {
     private String difference(Step step, JsonNode answer) {
         String input = step.marked('|').isEmpty() ? step.marked('<') : step.marked('|');
         CliRun run =
-                CliRun.at(url())
+                CliRun.at(node.url())
                         .variable("HADRON_TOKEN", token)
                         .input(input)
                         .run((step.marked('$') + " -o json").split(" ", -1));
@@ -270,7 +252,6 @@ final class Tour implements AutoCloseable {
     public void close() {
         try (source;
                 node;
-                client;
                 http) {
             transactions.values().forEach(Transaction::close);
         }

@@ -3,11 +3,9 @@ package io.hadron.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.cli.CliRun;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -26,20 +24,8 @@ class BackupGuideTest {
 
     @Test
     void everyCommandDoesWhatThePageSays() throws Exception {
-        Map<String, String> settings =
-                Map.of(
-                        "HADRON_NODE_DATA",
-                        home + "/node",
-                        "HADRON_LISTEN_PORT",
-                        "0",
-                        "HADRON_ADMIN_PORT",
-                        "0",
-                        "HADRON_PEER_PORT",
-                        "0",
-                        "HADRON_CONTROLLER_PORT",
-                        "0");
-        try (HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
-            String url = "hadron://127.0.0.1:" + node.port();
+        try (var node = new InProcessNode(home.resolve("node"))) {
+            String url = node.url();
             for (String line : Files.readAllLines(Path.of("../../docs/guide/backups.md"))) {
                 if (line.startsWith("hadron ") && line.contains("--every")) {
                     runUntilStopped(url, line);

@@ -5,11 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,17 +24,8 @@ class KafkaGroupTest {
 
     @Test
     void fourCommandsTakeTheGroupAndOthersRefuseIt(@TempDir Path data) throws Exception {
-        Map<String, String> settings =
-                new HashMap<>(
-                        Map.of(
-                                "HADRON_NODE_DATA",
-                                data.toString(),
-                                "HADRON_KAFKA_ENABLED",
-                                "true"));
-        List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER", "KAFKA")
-                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
-        try (HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
-            CliRun.Setup cli = CliRun.at("hadron://127.0.0.1:" + node.port());
+        try (var node = new InProcessNode(data, "kafka.enabled=true")) {
+            CliRun.Setup cli = CliRun.at(node.url());
             assertThat(whole(cli, "cluster", "status", "-o", "table").out().lines())
                     .contains("  kafka: 127.0.0.1:" + node.kafkaPort());
             for (String stream : List.of("orders", "refunds")) {
@@ -94,7 +83,7 @@ class KafkaGroupTest {
                 .until(() -> cli.run(arguments), run -> run.code() == 0);
     }
 
-    private static void commit(HadronNode node, String topic, long offset) {
+    private static void commit(InProcessNode node, String topic, long offset) {
         Map<String, Object> config =
                 Map.of(
                         "bootstrap.servers",

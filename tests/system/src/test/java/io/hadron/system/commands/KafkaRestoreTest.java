@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.cli.CliRun;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
-import java.nio.file.Path;
+import io.hadron.server.fixture.InProcessNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +15,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a stored backup of format 1, whose records and offsets come from kcat. */
 @Tag("slow")
@@ -26,11 +23,9 @@ class KafkaRestoreTest {
     private static final String RESTORE =
             "backup restore ../../operations/src/test/resources/backup-format-1-kafka";
 
-    @TempDir private Path data;
-
     @Test
     void everyVersionRestoresOffsetsBranchesAndCompactedStreams() throws Exception {
-        try (HadronNode node = start()) {
+        try (var node = new InProcessNode("kafka.enabled=true", "kafka.initialRebalanceDelay=0s")) {
             assertThat(run(node, RESTORE, 0).err()).doesNotContain("warning");
             assertThat(run(node, "peek prices -o table", 0).out().lines())
                     .containsExactly("default/prices/0/2  b  2", "default/prices/0/3  a  3");
@@ -65,17 +60,7 @@ class KafkaRestoreTest {
         }
     }
 
-    private HadronNode start() throws Exception {
-        Map<String, String> settings = new HashMap<>();
-        settings.put("HADRON_NODE_DATA", data.toString());
-        settings.put("HADRON_KAFKA_ENABLED", "true");
-        settings.put("HADRON_KAFKA_INITIAL_REBALANCE_DELAY", "0s");
-        List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER", "KAFKA")
-                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
-        return HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
-    }
-
-    private static KafkaConsumer<String, String> consumer(HadronNode node) {
+    private static KafkaConsumer<String, String> consumer(InProcessNode node) {
         Map<String, Object> config = new HashMap<>();
         config.put("bootstrap.servers", "127.0.0.1:" + node.kafkaPort());
         config.put("group.id", "reports");
@@ -83,10 +68,8 @@ class KafkaRestoreTest {
         return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
     }
 
-    private static CliRun run(HadronNode node, String line, int code) {
-        CliRun run =
-                CliRun.at("hadron://127.0.0.1:" + node.port())
-                        .run((line + " --timeout 1m").split(" "));
+    private static CliRun run(InProcessNode node, String line, int code) {
+        CliRun run = CliRun.at(node.url()).run((line + " --timeout 1m").split(" "));
         assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
         return run;
     }

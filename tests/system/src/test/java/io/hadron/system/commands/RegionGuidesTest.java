@@ -6,8 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
 import io.hadron.server.certs.CertificateFolder;
-import io.hadron.server.config.ConfigLoader;
-import io.hadron.server.node.HadronNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,12 +30,11 @@ class RegionGuidesTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
 
     @TempDir Path home;
-    private final Map<String, HadronNode> nodes = new HashMap<>();
-    private final Map<String, Integer> ports = new HashMap<>();
+    private final Map<String, InProcessNode> nodes = new HashMap<>();
 
     @AfterEach
     void stop() {
-        nodes.values().forEach(HadronNode::close);
+        nodes.values().forEach(InProcessNode::close);
     }
 
     @Test
@@ -49,7 +47,7 @@ class RegionGuidesTest {
                 Files.readString(Path.of("../../docs/guide/region.md"))
                         .split("## The way back", -1);
 
-        nodes.remove("eu").close();
+        nodes.get("eu").stop();
         JsonNode refused = run(4, "us link promote eu").json();
         assertThat(refused.at("/partitions/0/loss").asText()).startsWith("all from offset 3 on");
         assertThat(refused.at("/groups/0/mayRepeat").asLong()).isOne();
@@ -60,7 +58,7 @@ class RegionGuidesTest {
         assertThat(run(0, "us link promote eu").err()).contains("promoted earlier");
         assertThat(run(4, "us apply mirrors.yaml").err()).contains("was promoted");
 
-        start("eu");
+        nodes.get("eu").restart();
         run(0, "eu pub shop/orders stray");
         run(4, "us link mirror eu shop/* --groups");
         play(region[1]);
@@ -160,7 +158,7 @@ class RegionGuidesTest {
                         .toArray(String[]::new);
         CliRun run =
                 CliRun.at("hadron+tls://" + address(cluster))
-                        .variable("HADRON_TOKEN", Files.readString(adminToken(cluster)).strip())
+                        .variable("HADRON_TOKEN", nodes.get(cluster).adminToken())
                         .variable(
                                 "HADRON_CA",
                                 home.resolve("links/" + cluster + "/ca.pem").toString())
@@ -174,33 +172,22 @@ class RegionGuidesTest {
 
     private void start(String cluster) throws Exception {
         CertificateFolder certs = new CertificateFolder(home.resolve(cluster + "-certs"));
-        if (!ports.containsKey(cluster)) {
-            certs.create(List.of("127.0.0.1"), List.of());
-            Files.copy(
-                    certs.authority(),
-                    Files.createDirectories(home.resolve("links/" + cluster)).resolve("ca.pem"));
-        }
-        Map<String, String> settings = new HashMap<>();
-        List.of("ADMIN", "CONTROLLER", "PEER")
-                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
-        settings.put("HADRON_LISTEN_PORT", ports.getOrDefault(cluster, 0).toString());
-        settings.put("HADRON_NODE_DATA", home.resolve(cluster).toString());
-        settings.put("HADRON_SECURITY_MODE", "required");
-        settings.put(
-                "HADRON_LISTEN_TLS_CERTIFICATE", certs.nodeCertificate("127.0.0.1").toString());
-        settings.put("HADRON_LISTEN_TLS_KEY", certs.nodeKey("127.0.0.1").toString());
-        settings.put("HADRON_LINKS_DIRECTORY", home.resolve("links").toString());
-        HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
+        certs.create(List.of("127.0.0.1"), List.of());
+        Files.copy(
+                certs.authority(),
+                Files.createDirectories(home.resolve("links/" + cluster)).resolve("ca.pem"));
+        var node =
+                new InProcessNode(
+                        home.resolve(cluster),
+                        "security.mode=required",
+                        "listen.tls.certificate=" + certs.nodeCertificate("127.0.0.1"),
+                        "listen.tls.key=" + certs.nodeKey("127.0.0.1"),
+                        "links.directory=" + home.resolve("links"));
         nodes.put(cluster, node);
-        ports.put(cluster, node.port());
-        await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(adminToken(cluster)));
-    }
-
-    private Path adminToken(String cluster) {
-        return home.resolve(cluster).resolve("admin-token");
+        InProcessNode.until(() -> !node.adminToken().isEmpty());
     }
 
     private String address(String cluster) {
-        return "127.0.0.1:" + ports.get(cluster);
+        return nodes.get(cluster).address();
     }
 }

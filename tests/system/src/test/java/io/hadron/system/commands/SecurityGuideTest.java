@@ -8,6 +8,7 @@ import io.hadron.launch.LocalPorts;
 import io.hadron.launch.NodeCommand;
 import io.hadron.launch.NodeProcess;
 import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.fixture.InProcessNode;
 import io.hadron.server.node.HadronNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -122,11 +123,10 @@ class SecurityGuideTest {
             settings.put("HADRON_NODE_DATA", path);
         }
         node =
-                HadronNode.start(
+                InProcessNode.startFrom(
                         option.equals("--data")
                                 ? ConfigLoader.fromEnvironment(settings)
-                                : ConfigLoader.load(Path.of(path), settings),
-                        "test");
+                                : ConfigLoader.load(Path.of(path), settings));
     }
 
     @AfterEach
