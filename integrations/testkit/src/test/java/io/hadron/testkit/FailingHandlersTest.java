@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FailingHandlersTest extends LocalTest {
@@ -85,7 +84,6 @@ class FailingHandlersTest extends LocalTest {
     }
 
     @Test
-    @Tag("slow")
     void aHandlerWaitsForRoomWithoutLosingAnAttempt() {
         List<Transaction> others =
                 Stream.generate(hadron::begin).limit(TransactionLimits.OPEN_PER_CHANNEL).toList();

@@ -21,6 +21,8 @@ class LinksTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(?:#[^)]*)?\\)");
     private static final Pattern TEST =
             Pattern.compile("`([A-Z][A-Za-z0-9]*Test)(?:\\.([a-z][A-Za-z0-9]*))?`");
+    private static final Pattern METHOD = Pattern.compile("void (\\w+)\\(");
+    private static final String SLOW = "@Tag(\"slow\")";
 
     @Test
     void everyLinkedFileIsThere() throws IOException {
@@ -56,8 +58,15 @@ class LinksTest {
     void everyGuaranteeHasAQuickTest() throws IOException {
         Set<String> quick = new HashSet<>();
         for (Path source : files(ROOT, "Test.java")) {
-            if (!Files.readAllLines(source).contains("@Tag(\"slow\")")) {
-                quick.add(source.getFileName().toString().replace(".java", ""));
+            String text = Files.readString(source);
+            if (!text.contains("\n" + SLOW)) {
+                String type = source.getFileName().toString().replace(".java", "");
+                quick.add("`" + type + "`");
+                // A blank line separates a method with its annotations from the one before.
+                Stream.of(text.split("\r?\n\r?\n"))
+                        .filter(block -> !block.contains(SLOW))
+                        .flatMap(block -> METHOD.matcher(block).results())
+                        .forEach(method -> quick.add("`" + type + "." + method.group(1) + "`"));
             }
         }
         assertThat(Files.readAllLines(ROOT.resolve("docs/reliability/guarantees.md")))
@@ -66,7 +75,7 @@ class LinksTest {
                 .allMatch(line ->
                         TEST.matcher(line)
                                 .results()
-                                .anyMatch(test -> quick.contains(test.group(1))));
+                                .anyMatch(test -> quick.contains(test.group())));
     }
 
     @Test
