@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -105,6 +106,7 @@ class DdlFuzzTest {
     }
 
     @Test
+    @Tag("slow")
     void longRunsOfOnePieceAreReadInTime() {
         for (String piece : PIECES) {
             check(piece.repeat(60_000 / piece.length()));

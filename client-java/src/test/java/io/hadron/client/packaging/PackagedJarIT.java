@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ class PackagedJarIT {
     }
 
     @Test
+    @Tag("slow")
     void usesBoringSslWhereNativeAccessIsAllowedAndElseTheJdk(@TempDir Path folder)
             throws Exception {
         try (FakeBroker broker = new FakeBroker();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * A million scattered messages, and how long an acknowledgment takes. Prints its figures; its
  * limits are wide.
  */
+@Tag("slow")
 class ConsumerScaleTest {
 
     private static final int MILLION = 1_000_000;
@@ -129,7 +130,6 @@ class ConsumerScaleTest {
     }
 
     @Test
-    @Tag("slow")
     void singleAcksAndBatchAcks() {
         for (int round = 0; round < 3; round++) {
             System.out.printf(

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ class PipelineModelTest {
 
     @ParameterizedTest
     @MethodSource
+    @Tag("slow")
     void theModelFindsAWrongDecision(Tamper bug) {
         assertThatThrownBy(() -> play(bug)).hasMessageContaining("[model: ");
     }

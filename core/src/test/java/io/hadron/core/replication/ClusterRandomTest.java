@@ -3,6 +3,7 @@ package io.hadron.core.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.machine.InvariantViolation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ class ClusterRandomTest {
 
     @ParameterizedTest
     @EnumSource(value = PlantedBug.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    @Tag("slow")
     void findsEachPlantedBug(PlantedBug bug) {
         for (long seed = 1; seed <= 20_000; seed++) {
             try {

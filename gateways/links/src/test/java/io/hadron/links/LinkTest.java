@@ -12,6 +12,7 @@ import io.hadron.launch.LocalPorts;
 import io.hadron.operations.link.LinkStatus;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links between two nodes that keep running. */
@@ -34,6 +35,7 @@ class LinkTest {
     }
 
     @Test
+    @Tag("slow")
     void aChainBackToTheFirstClusterKeepsOffsetsAndFollowsNewPartitions() {
         mirrored("chain", "partitions: 2");
         east.link("back", west.url());

@@ -20,12 +20,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CleanStopTest extends LocalTest {
     private final CountDownLatch wake = new CountDownLatch(1);
 
     @Test
+    @Tag("slow")
     void allSubscriptionsReturnTheirBuffersWhileHandlersFinish() throws InterruptedException {
         List.of("running", "buffered").forEach(value -> publish("k", value));
         List<String> groups = List.of("g", "h");

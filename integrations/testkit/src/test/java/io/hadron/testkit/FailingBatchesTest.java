@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FailingBatchesTest extends LocalTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Event EVENT = Event.record(null, "v");
@@ -109,7 +110,6 @@ class FailingBatchesTest extends LocalTest {
     }
 
     @Test
-    @Tag("slow")
     void messagesWithoutRoomInTheTransactionComeAgain() {
         Consumer consumer = open("");
         DeliveryBatch batch = three(consumer);

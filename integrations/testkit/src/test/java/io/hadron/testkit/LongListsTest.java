@@ -7,9 +7,11 @@ import io.hadron.client.admin.UserAccount;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lists of several pages. With the longest roles, twenty entries fill a page of 64 KiB. */
+@Tag("slow")
 class LongListsTest extends SecuredFixture {
     private final List<String> roles = names("r".repeat(98), 32);
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests handlers that overrun their time limit. */
@@ -35,6 +36,7 @@ class OverrunTest extends LocalTest {
     }
 
     @Test
+    @Tag("slow")
     void aHandlerThatIgnoresItsInterruptIsReported() {
         pipeline("stages: [{name: a, timeout: 1s, retry: {maxAttempts: 1}}]");
         CompletableFuture<StageOutcome> stuck = new CompletableFuture<>();

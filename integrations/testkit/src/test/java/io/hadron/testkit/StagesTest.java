@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests pipelines as workers and operators see them. */
@@ -101,6 +102,7 @@ class StagesTest extends LocalTest {
     }
 
     @Test
+    @Tag("slow")
     void thousandsOfParkedInstancesComeBackWithinTheLimit() {
         pipeline("maxParallel: 7, stages: [{name: a}]");
         StageWorker failing = work("a", _ -> StageOutcome.reject("no"));

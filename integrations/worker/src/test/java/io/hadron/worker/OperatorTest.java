@@ -49,9 +49,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Status, orders and findings, with real workers. */
+@Tag("slow")
 class OperatorTest extends WithWorkers {
     private record Operator(HadronClient client, Duration timeout, ZoneId zone) implements Call {
         @Override

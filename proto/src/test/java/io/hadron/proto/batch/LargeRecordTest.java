@@ -11,6 +11,7 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -53,6 +54,7 @@ class LargeRecordTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void weReadKafkas(Compression compression) {
         int room = compression == Compression.NONE ? VALUE_BYTES + 200 : VALUE_BYTES / 2;
         ByteBuffer batch = kafkaBatch(compression, room);

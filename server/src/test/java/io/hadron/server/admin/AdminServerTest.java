@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AdminServerTest {
@@ -181,6 +182,7 @@ class AdminServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aCounterOutlivesAGarbageCollection() {
         AtomicLong count = new AtomicLong();
         metrics.counter("hadron.test", "A counter", count::get);

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits of the port, with a fake gateway behind it. */
@@ -148,6 +149,7 @@ class GatewayPortTest {
     }
 
     @Test
+    @Tag("slow")
     void aBodyInChunksIsWholeOrRefused() throws IOException {
         start(32, NEVER, NEVER);
         assertThat(rest(chunks("3\r\nabc\r\n".repeat(5000) + "0\r\n\r\n")))

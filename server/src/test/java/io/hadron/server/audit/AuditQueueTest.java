@@ -11,6 +11,7 @@ import io.hadron.proto.wire.Failure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AuditQueueTest {
@@ -73,6 +74,7 @@ class AuditQueueTest {
     }
 
     @Test
+    @Tag("slow")
     void aFloodOfDifferentRefusalsIsCountedInFewBytesAndHidesNobodyElse() {
         queue.expectStream(() -> {});
         List<AuditLine> written = new ArrayList<>();

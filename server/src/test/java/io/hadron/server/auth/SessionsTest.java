@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +58,7 @@ class SessionsTest extends RequiredNode {
     }
 
     @Test
+    @Tag("slow")
     void aPasswordOnlyStartsASessionWhichCannotProlongItself() throws Exception {
         Line password = newUser("ann", "admin");
         assertFailure(password.ask(Method.TOKEN_LIST, null), ErrorCode.FORBIDDEN, "");
@@ -81,6 +83,7 @@ class SessionsTest extends RequiredNode {
     }
 
     @Test
+    @Tag("slow")
     void aChangedIssuerEndsItsConnectionsAndSessions() throws Exception {
         try (FakeIssuer issuer = new FakeIssuer()) {
             String document =
@@ -114,6 +117,7 @@ class SessionsTest extends RequiredNode {
     }
 
     @Test
+    @Tag("slow")
     void aSessionNeverOutlivesItsToken() throws Exception {
         Line token = line(expiring("hour", Duration.ofHours(1)));
         assertThat(line(token.login()).whoAmI().getExpiresAtMs())
@@ -122,6 +126,7 @@ class SessionsTest extends RequiredNode {
     }
 
     @Test
+    @Tag("slow")
     void ownPasswordNeedsTheOldOneAndEndsAllSessions() throws Exception {
         Line old = newUser("bob", "admin");
         Line session = line(old.login());
@@ -150,6 +155,7 @@ class SessionsTest extends RequiredNode {
     }
 
     @Test
+    @Tag("slow")
     void aPasswordHas12To1024Characters() throws Exception {
         Line admin = admin();
         String key = Character.toString(0x1F511); // two chars, one character
@@ -164,6 +170,7 @@ class SessionsTest extends RequiredNode {
     }
 
     @Test
+    @Tag("slow")
     void requestsBehindHelloWaitForItsCheck() throws Exception {
         newUser("dee", "viewer");
         while (true) {

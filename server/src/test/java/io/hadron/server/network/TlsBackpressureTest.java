@@ -16,10 +16,12 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Back-pressure holds under TLS as it does without. */
+@Tag("slow")
 class TlsBackpressureTest extends BackpressureTest {
     private static NodePorts ports;
     private static SSLContext trust;

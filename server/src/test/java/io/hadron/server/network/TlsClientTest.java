@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,7 @@ class TlsClientTest {
     }
 
     @Test
+    @Tag("slow")
     void namesEachFaultOfAClientsCertificate() throws Exception {
         String node = node("localhost", Clients.REQUIRED);
         assertRefused(client(node, trust), "requires a client certificate", "--client-cert");
@@ -184,6 +186,7 @@ class TlsClientTest {
     }
 
     @Test
+    @Tag("slow")
     void waitsForAStartingNodeAndReadsRenewedFiles() throws Exception {
         String node = node("localhost", Clients.REQUIRED);
         issueAtDay(-2, List.of(), List.of("app"));
@@ -227,6 +230,7 @@ class TlsClientTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullNodeIsWorthARetry() throws Exception {
         String node =
                 node(

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PeerNetworkTest {
@@ -49,6 +50,7 @@ class PeerNetworkTest {
     }
 
     @Test
+    @Tag("slow")
     void messagesOfManyGroupsArriveWholeAndInOrder() throws IOException {
         Watched one = patient(1);
         Watched two = patient(2);

@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An independent implementation agrees about versions, chains and files. */
+@Tag("slow")
 class OpensslTest {
     @TempDir Path temporary;
     private CertificateFolder folder;

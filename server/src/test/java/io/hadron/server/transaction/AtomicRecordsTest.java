@@ -236,6 +236,7 @@ class AtomicRecordsTest extends SharedNode {
     }
 
     @Test
+    @Tag("slow")
     void retentionEndsATransactionBeforeItDeletesItsRecords() {
         String stream = stream("retention: {time: 1s}");
         Transaction tx = client.begin();

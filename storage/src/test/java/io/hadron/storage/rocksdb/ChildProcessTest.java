@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class ChildProcessTest {
 
     @ParameterizedTest
     @CsvSource({"ALWAYS, false", "ALWAYS, true", "OS, false", "OS, true"})
+    @Tag("slow")
     void killedUnderLoadItKeepsEveryAcknowledgedWrite(SyncMode mode, boolean pointing)
             throws Exception {
         long seed = System.nanoTime();

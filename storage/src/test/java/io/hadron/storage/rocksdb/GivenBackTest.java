@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files of deleted batches go, whatever lies between them, and though nothing is written later. */
+@Tag("slow")
 class GivenBackTest {
     private static final int IN_FLIGHT = 64;
     private static final int KEPT = 1;
@@ -87,7 +88,6 @@ class GivenBackTest {
      */
     @ParameterizedTest
     @CsvSource({"8000, true", "8000, false", "300, true", "300, false"})
-    @Tag("slow")
     void aLogThatLayBetweenThoseOfAnother(int payload, boolean drop) throws Exception {
         long bytes = (payload < 1024 ? 80 : 200) * Fixture.MIB;
         try (RocksStore store = fixture.create()) {

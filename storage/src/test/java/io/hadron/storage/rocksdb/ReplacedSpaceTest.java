@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replaced batches give their space back while the low mark stays 0. */
+@Tag("slow")
 class ReplacedSpaceTest {
     private static final int BATCHES = 120;
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class ServerFlagsTest {
     /** A node that lingers without memory answers nobody, and nobody takes over from it. */
     @ParameterizedTest
     @ValueSource(strings = {"heap", "direct", "threads"})
+    @Tag("slow")
     void outOfMemoryEndsTheProcess(String kind) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -43,6 +43,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AccessLimitsTest {
@@ -51,6 +52,7 @@ class AccessLimitsTest {
     private final AccessScene cluster = new AccessScene(1);
 
     @Test
+    @Tag("slow")
     void aFullTableFitsTheHeapAndStillEndsALockout() {
         long before = usedHeap();
         cluster.run(roles(1_000, 20));

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class PlanMemoryTest {
      * Placement is part of the metadata machine, so other choices there need a feature level.
      */
     @Test
+    @Tag("slow")
     void decisionsEqualThoseOfASearchThroughEverything() {
         long digest = 0;
         for (int seed = 0; seed < 15; seed++) {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many copies of partitions are under way at once, and between whom. */
@@ -138,6 +139,7 @@ class RebalancerCopiesTest {
     }
 
     @Test
+    @Tag("slow")
     void whateverHappenedAllIsWhereItShallBeInTheEnd() {
         for (int seed = 0; seed < 400; seed++) {
             Random random = new Random(seed);
@@ -226,6 +228,7 @@ class RebalancerCopiesTest {
     }
 
     @Test
+    @Tag("slow")
     void littleMovesInVainHoweverFewMoveAtOnce() {
         for (int copies : List.of(1, 4, 1_000)) {
             int moves = 0;

@@ -37,6 +37,7 @@ class LimitsTest {
     }
 
     @Test
+    @Tag("slow")
     void objectsOfAChangeSetAreLimited() {
         DesiredObject[] many =
                 IntStream.range(0, ChangeSet.MAX_OBJECTS)

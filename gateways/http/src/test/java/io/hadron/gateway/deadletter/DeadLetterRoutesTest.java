@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -154,6 +155,7 @@ class DeadLetterRoutesTest {
     }
 
     @Test
+    @Tag("slow")
     void twoRedrivesAtOnceSendAllTheirMatchesBeyondTheWindowOfTheGroup() {
         write(1_650, 1);
         var tax =

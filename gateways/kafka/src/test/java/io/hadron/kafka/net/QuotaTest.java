@@ -12,8 +12,10 @@ import java.io.EOFException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class QuotaTest {
     /** At 1 KiB a second, one such record makes a debt that outlasts the test. */
     private static final int LARGE = 900_000;

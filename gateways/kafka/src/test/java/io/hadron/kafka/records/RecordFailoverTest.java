@@ -42,6 +42,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RecordFailoverTest {
     private final TestCluster cluster = TestCluster.three();
     private final String name = cluster.newTopic(1);
@@ -193,7 +194,6 @@ class RecordFailoverTest {
     }
 
     @Test
-    @Tag("slow")
     void anIdleConsumerSurvivesAFailOverRetentionAndARestart() throws Exception {
         ConsumerRecord<String, String> last;
         try (var producer = producer();
@@ -220,7 +220,6 @@ class RecordFailoverTest {
     }
 
     @Test
-    @Tag("slow")
     void aDeletionInsideABatchSurvivesTheRestartOfEachNode() {
         long start = appendAndDeleteFirst("a", "b");
         for (int node = 1; node <= 3; node++) {

@@ -68,6 +68,7 @@ class ShareConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void configsApplyToAGroupThatComesLater() {
         queue.publish("old");
         queue.configure("share.auto.offset.reset", "earliest");

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChangesTasksTest {
@@ -121,6 +122,7 @@ class ChangesTasksTest {
     }
 
     @Test
+    @Tag("slow")
     void aMostlyStaleTableIsRewrittenWithoutLosingAnId() {
         publish(0, item(-1, 5, 1));
         Worker first = tenant.worker("w1", 1);

@@ -29,8 +29,10 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class HttpConnectorsTest {
     private static final String HOOK = "sink: webhook, input: in, account: a, ";
     private final Receiver receiver = new Receiver();

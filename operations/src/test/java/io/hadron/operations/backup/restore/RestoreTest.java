@@ -56,6 +56,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -229,6 +230,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void repeatingResumesAfterAKillAtEveryStep() {
         Set<String> states = new HashSet<>();
         for (int uses = 0; isKilled(uses); uses++) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class BackupChainsTest {
     private SourceNode node;
 
@@ -181,7 +182,6 @@ class BackupChainsTest {
     }
 
     @Test
-    @Tag("slow")
     void aChainInS3IsVerifiedAndRestored(@TempDir Path folder) throws Exception {
         try (Minio minio = new Minio(folder);
                 BackupStore bucket = minio.open("s3://bucket/main")) {

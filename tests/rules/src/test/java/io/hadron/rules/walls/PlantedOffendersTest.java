@@ -20,11 +20,13 @@ import io.hadron.server.api.planted.FramingHandler;
 import io.hadron.server.planted.SideDoor;
 import io.hadron.storage.NosyPort;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule that can not fail holds nothing: each kind of rule catches an offender planted for it. */
+@Tag("slow")
 class PlantedOffendersTest {
 
     @ParameterizedTest

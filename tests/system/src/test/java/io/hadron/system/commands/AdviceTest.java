@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the commands that messages advise, as they are printed. */
 @Tag("e2e")
 @Timeout(120)
+@Tag("slow")
 class AdviceTest {
     private final TestNode node = TestNode.shared();
     private final String namespace = node.namespace();

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * in the client's buffer.
  */
 @Tag("e2e")
+@Tag("slow")
 class AttemptsTest {
     private static final TestNode NODE = TestNode.shared();
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -115,7 +116,6 @@ class AttemptsTest {
     }
 
     @Test
-    @Tag("slow")
     void waitingInTheBufferIsNoTimeToSettle() {
         try (HadronClient client = HadronClient.connect(NODE.url())) {
             String namespace = group(client, 12, ", maxDeliveries: 1, ackTimeout: 2s");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** Key compaction as users see it, on a real node. */
 @Tag("e2e")
 @Timeout(300)
+@Tag("slow")
 class CompactionTest {
     private static final TestNode NODE = TestNode.shared();
     private static final String QUICK =

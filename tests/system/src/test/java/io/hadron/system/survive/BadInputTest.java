@@ -27,12 +27,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What bad batches, names, documents and settlements get, over the real port of a real node: a
  * code, advice, and no harm to what is there.
  */
+@Tag("slow")
 class BadInputTest extends BadInputNode {
     // ------------------------------------------------------------------ batches
 
