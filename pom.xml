@@ -507,6 +507,7 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
         </plugin>
@@ -674,6 +675,8 @@
       <id>quick</id>
       <properties>
         <excludedGroups>slow</excludedGroups>
+        <!-- Most modules wait for the one before, which must then use both processors. -->
+        <test.forks>2</test.forks>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
       </properties>
@@ -684,9 +687,12 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <hadron.simulation.seeds>150</hadron.simulation.seeds>
+                <hadron.quick>true</hadron.quick>
                 <hadron.replication.seeds>500</hadron.replication.seeds>
                 <hadron.consumer.seeds>200</hadron.consumer.seeds>
+                <hadron.pipeline.seeds>10</hadron.pipeline.seeds>
+                <hadron.damage.seeds>1</hadron.damage.seeds>
+                <hadron.fuzz.rounds>10</hadron.fuzz.rounds>
                 <hadron.kill.rounds>1</hadron.kill.rounds>
                 <hadron.class.archive>false</hadron.class.archive>
               </systemPropertyVariables>
