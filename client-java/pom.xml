@@ -184,6 +184,32 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Each build shades the jar anew. An unchanged jar gets its old time back: a new time would recompile every
+             module above this one, and make the start caches invalid. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>keep-the-time-of-an-unchanged-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${project.build.directory}/previous" overwrite="true" preservelastmodified="true">
+                  <fileset file="${project.build.directory}/${project.build.finalName}.jar">
+                    <different targetdir="${project.build.directory}/previous" ignoreFileTimes="true"/>
+                  </fileset>
+                </copy>
+                <copy file="${project.build.directory}/previous/${project.build.finalName}.jar"
+                      todir="${project.build.directory}" overwrite="true" preservelastmodified="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- Tests of the jar itself. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
