@@ -39,10 +39,25 @@
       <artifactId>hadron-ddl</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.hadron</groupId>
-      <artifactId>hadron-history</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- A build that skips the tests does not make their fixtures. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hadron</groupId>
+          <artifactId>hadron-history</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -54,10 +54,11 @@ unlock_build() {
     trap - EXIT INT TERM HUP
 }
 
+# compile MODULES: builds the modules of a list with commas, and those that they need.
 compile() {
     {
         maven -T 1C -Dmaven.test.skip=true -Denforcer.skip=true \
-            -pl cli,bench,tests/simulation,tests/harness -am package < /dev/null 2>&1
+            -pl "$1" -am package < /dev/null 2>&1
         echo $? > "$TARGET/build.status"
     } | tee "$TARGET/build.log" | while read -r _ verb project module _ count; do
         [ "$verb $project" != "Building Hadron" ] || [ -z "$count" ] || say "  $count $module"
@@ -72,31 +73,47 @@ clear_classes() {
     return 0
 }
 
+compile_or_die() {
+    # What an older version left behind can break a build: a failed one gets a second chance from scratch.
+    compile "$1" || { clear_classes && compile "$1"; } || {
+        tail -n 40 "$TARGET/build.log" >&2
+        die "the build failed; the whole log is in $TARGET/build.log"
+    }
+}
+
+build_product() {
+    if [ -f "$DIST/.built" ]; then say "building Hadron (sources changed) ..."
+    else say "building Hadron (first use, one to three minutes) ..."; fi
+    touch "$TARGET/build.started"
+    rm -f "$DIST"/.built-*
+    compile_or_die "cli${tool:+,$tool}"
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$ROOT/packaging/StackMaps.java" "$LIB/picocli.jar" >> "$TARGET/build.log" 2>&1 ||
+        say "hadron: commands will start more slowly; see $TARGET/build.log"
+    rm -rf "$CACHES"
+    mv "$TARGET/build.started" "$DIST/.built"
+    train_later cli server > "$TARGET/training.pid"
+}
+
+lacks_tool() { [ -n "$tool" ] && [ ! -f "$DIST/.built-${tool##*/}" ]; }
+
+# build [MODULE]: builds the product, and the module of a developer's tool if the command runs one.
 build() {
+    tool=${1:-}
     if [ "${HADRON_NO_BUILD:-}" = 1 ]; then
         [ -d "$LIB" ] || die "nothing is built yet; run again without HADRON_NO_BUILD"
+        [ -z "$tool" ] || [ -d "$ROOT/$tool/target/dist/lib" ] || die "$tool is not built yet; run again without HADRON_NO_BUILD"
         return 0
     fi
-    is_stale || return 0
+    is_stale || lacks_tool || return 0
     need_maven
     lock_build
     if is_stale; then
-        if [ -f "$DIST/.built" ]; then say "building Hadron (sources changed) ..."
-        else say "building Hadron (first use, one to three minutes) ..."; fi
-        touch "$TARGET/build.started"
-        # What an older version left behind can break a build: a failed one gets a second chance from scratch.
-        compile || { clear_classes && compile; } || {
-            tail -n 40 "$TARGET/build.log" >&2
-            die "the build failed; the whole log is in $TARGET/build.log"
-        }
-        "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$ROOT/packaging/StackMaps.java" "$LIB/picocli.jar" >> "$TARGET/build.log" 2>&1 ||
-            say "hadron: commands will start more slowly; see $TARGET/build.log"
-        rm -rf "$CACHES"
-        mv "$TARGET/build.started" "$DIST/.built"
-        unlock_build
-        train_later cli server > "$TARGET/training.pid"
-        return 0
+        build_product
+    elif lacks_tool; then
+        say "building $tool ..."
+        compile_or_die "$tool"
     fi
+    [ -z "$tool" ] || touch "$DIST/.built-${tool##*/}"
     unlock_build
 }
 

@@ -141,7 +141,32 @@ class LauncherTest {
     }
 
     @Test
+    void aToolIsBuiltAtItsFirstUseAndAgainAfterAChange() throws Exception {
+        assertThat(run(clone, "bench").lines())
+                .singleElement()
+                .asString()
+                .contains("bench is not built yet");
+        variables.remove("HADRON_NO_BUILD");
+        Path built = folder.resolve("built");
+        program(
+                folder.resolve("bin/mvn"),
+                "until [ \"$1\" = -pl ]; do shift; done; echo $2 >> '" + built + "'");
+        for (String command : List.of("demo", "bench", "bench", "demo")) {
+            run(clone, command);
+        }
+        assertThat(Files.readAllLines(built)).containsExactly("cli", "bench");
+
+        Files.setLastModifiedTime(clone.resolve("cli/target/dist/.built"), FileTime.fromMillis(0));
+        for (String command : List.of("compat", "harness", "bench")) {
+            run(clone, command);
+        }
+        assertThat(Files.readAllLines(built))
+                .containsExactly("cli", "bench", "cli,tests/harness", "bench");
+    }
+
+    @Test
     void aBenchmarkWaitsForTheTrainingOfTheCaches() throws Exception {
+        write(clone.resolve("bench/target/dist/lib/bench.jar"), "");
         Process training = new ProcessBuilder("cat").start();
         try {
             write(clone.resolve("cli/target/training.pid"), training.pid() + "\n");
