@@ -21,7 +21,6 @@ class UpgradesTest {
     }
 
     @Test
-    @Tag("campaign")
     void threeNodesAreReplacedOneByOneUnderLoad() throws Exception {
         nothingIsLostAndNoClientFails("F90");
     }
