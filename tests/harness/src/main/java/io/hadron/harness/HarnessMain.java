@@ -29,7 +29,7 @@ public final class HarnessMain {
               --secure     nodes require TLS and tokens
               --set        an environment variable of every node; may be repeated
               --image NAME run nodes in containers of this image instead of processes
-              --out DIR    directory for the result pages and their table (default: target/harness, and docs/reliability/harness.md)\
+              --out DIR    directory for the result pages and their table (default: target/harness)\
             """;
 
     private HarnessMain() {}

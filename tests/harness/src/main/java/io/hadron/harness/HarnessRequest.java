@@ -27,7 +27,8 @@ final class HarnessRequest {
     String image = "";
 
     @Nullable Path work;
-    @Nullable Report report = Report.ofProject(Path.of(System.getProperty("hadron.home", ".")));
+    @Nullable Report report =
+            Report.in(Path.of(System.getProperty("hadron.home", "."), "target/harness"));
 
     @Option(names = "--brief")
     boolean brief;

@@ -12,7 +12,7 @@ public final class Catalog {
     public static final List<String> SHORT = List.of("F06", "F26", "F61", "F76", "F80", "F104");
 
     /** The scenarios that also work in containers, since they only kill, suspend and stop nodes. */
-    private static final Set<String> IN_CONTAINERS =
+    public static final Set<String> IN_CONTAINERS =
             Set.of("F01", "F06", "F13", "F14", "F15", "F45", "F86");
 
     private Catalog() {}
@@ -52,8 +52,11 @@ public final class Catalog {
             return "begins with a released version that knows no TLS: leave out --secure";
         }
         String here = scenario.obstacle();
-        if (here != null || options.image().isEmpty() || IN_CONTAINERS.contains(scenario.id())) {
+        if (here != null || options.image().isEmpty()) {
             return here;
+        }
+        if (IN_CONTAINERS.contains(scenario.id())) {
+            return Need.DOCKER.missing();
         }
         return "needs nodes in processes: containers can only be killed, paused, stopped and"
                 + " disconnected";

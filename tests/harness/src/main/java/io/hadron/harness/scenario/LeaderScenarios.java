@@ -228,8 +228,10 @@ final class LeaderScenarios {
                 "longest outage %.0f ms, %.0f ms when the node led the controller as well"
                         .formatted(worstOfOthers, worstOfAll));
         trial.note("longest outage of a clean stop %.0f ms".formatted(worstOfStops));
-        trial.expectShortPause(worstOfOthers <= OUTAGE_BAR_MS, "V2: more than 500 ms without writes");
-        trial.expectShortPause(worstOfStops <= STOP_BAR_MS, "V2: more than 200 ms when a node is stopped");
+        trial.expectShortPause(
+                worstOfOthers <= OUTAGE_BAR_MS, "V2: more than 500 ms without writes");
+        trial.expectShortPause(
+                worstOfStops <= STOP_BAR_MS, "V2: more than 200 ms when a node is stopped");
         trial.expectShortPause(
                 worstOfAll <= CONTROLLER_BAR_MS,
                 "V2: more than 2 s without writes when the controller has to find a leader too");

@@ -76,7 +76,8 @@ final class MembershipScenarios {
         }
         trial.note("longest time without writes: " + worst + "; only the stop is checked");
         if (trial.nodes() > 1) {
-            trial.expectShortPause(worst.stopMs() <= RESTART_BAR_MS, "V2: more than 200 ms without writes");
+            trial.expectShortPause(
+                    worst.stopMs() <= RESTART_BAR_MS, "V2: more than 200 ms without writes");
             Drains.play(trial, stage);
         }
         stage.finish();

@@ -102,7 +102,8 @@ final class NetworkScenarios {
             trial.expect(hits > 0, "the fault had no effect");
             trial.say(
                     "round %d: %d pieces of data met a fault, %.0f ms".formatted(round, hits, ms));
-            trial.expectShortPause(ms <= LINKS_BAR_MS, "V2: bad links stop writes for %.0f ms".formatted(ms));
+            trial.expectShortPause(
+                    ms <= LINKS_BAR_MS, "V2: bad links stop writes for %.0f ms".formatted(ms));
             stage.heal(true);
             stage.awaitServing();
         }

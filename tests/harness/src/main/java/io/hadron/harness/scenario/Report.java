@@ -16,22 +16,14 @@ import java.util.List;
  */
 public final class Report {
     private final Path folder;
-    private final ResultTable table;
 
-    private Report(Path folder, Path table) {
+    private Report(Path folder) {
         this.folder = folder;
-        this.table = new ResultTable(table);
     }
 
     /** Returns a report that keeps pages and table in one directory, which it creates if needed. */
     public static Report in(Path folder) {
-        return new Report(folder, folder.resolve("README.md"));
-    }
-
-    /** Returns a report that updates the table in the manual, and keeps the pages out of it. */
-    public static Report ofProject(Path root) {
-        return new Report(
-                root.resolve("target/harness"), root.resolve("docs/reliability/harness.md"));
+        return new Report(folder);
     }
 
     /** Records a result. A skipped scenario keeps its earlier result. */
@@ -39,7 +31,9 @@ public final class Report {
         if (result.verdict() != Result.Verdict.SKIPPED) {
             writePage(scenario, result);
         }
-        table.update(result);
+        var results = new ResultFile(folder);
+        results.put(RecordedRun.of(result));
+        Files.writeString(folder.resolve("README.md"), ResultTable.page(results.read()));
     }
 
     private void writePage(Scenario scenario, Result result) throws IOException {
@@ -59,7 +53,7 @@ public final class Report {
                         + result.outage()
                         + " |");
         lines.add("| broken promises | " + result.problems().size() + " |");
-        lines.add("| verdict | " + ResultTable.verdict(result) + " |");
+        lines.add("| verdict | " + ResultTable.verdict(result.verdict()) + " |");
         lines.add("| took | " + result.seconds() + " s |");
         lines.add("| when and where | " + LocalDate.now(ZoneOffset.UTC) + ", " + machine() + " |");
         lines.add(

@@ -201,14 +201,7 @@ public final class Trial implements AutoCloseable {
 
     Result result(String id, long seconds) {
         return new Result(
-                id,
-                verdict(),
-                options,
-                operations,
-                outages.text(),
-                problems,
-                notes,
-                seconds);
+                id, verdict(), options, operations, outages.text(), problems, notes, seconds);
     }
 
     private Result.Verdict verdict() {

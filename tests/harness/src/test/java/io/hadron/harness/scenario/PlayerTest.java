@@ -35,11 +35,14 @@ class PlayerTest {
     }
 
     private Result.Verdict verdict(boolean shortPause, boolean kept) throws IOException {
-        Scenario.Script script = trial -> {
-            trial.expectShortPause(shortPause, "V2: more than 200 ms without writes");
-            trial.expect(kept, "P1: a record is gone");
-        };
+        Scenario.Script script =
+                trial -> {
+                    trial.expectShortPause(shortPause, "V2: more than 200 ms without writes");
+                    trial.expect(kept, "P1: a record is gone");
+                };
         var options = new TrialOptions(1, 3, true, 1, "", Map.of());
-        return new Player(folder, Silence.STREAM).play(Scenario.of("T02", "planted", "P1 V2", 1, script), options).verdict();
+        return new Player(folder, Silence.STREAM)
+                .play(Scenario.of("T02", "planted", "P1 V2", 1, script), options)
+                .verdict();
     }
 }

@@ -16,15 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the result pages, and which rules the catalog covers. */
 class ReportTest {
-    private static final String TABLE = "docs/reliability/harness.md";
-
     @TempDir private Path folder;
 
     @Test
     void theTableKeepsTheRowsOfEarlierRuns() throws IOException {
         Scenario played = Catalog.of("F01");
         Scenario elsewhere = Catalog.of("F02");
-        var report = Report.ofProject(folder);
+        var report = Report.in(folder);
         report.write(
                 played,
                 new Result(
@@ -37,19 +35,17 @@ class ReportTest {
                         List.of("seen"),
                         9));
         report.write(elsewhere, Result.skipped(elsewhere, "simulator only"));
-        Report.ofProject(folder).write(played, Result.skipped(played, "needs root"));
-        List<String> summary = Files.readAllLines(folder.resolve(TABLE));
+        Report.in(folder).write(played, Result.skipped(played, "needs root"));
+        List<String> summary = Files.readAllLines(folder.resolve("README.md"));
         assertThat(summary)
                 .filteredOn(line -> line.startsWith("| F01 |"))
                 .singleElement()
                 .asString()
                 .contains("| good | 1234 | 10 / 20 / 20 ms |", "`--rounds 5 --brief --seed 42`");
-        assertThat(folder.resolve("docs/reliability").toFile().list())
-                .containsExactly("harness.md");
         assertThat(summary)
                 .anyMatch(line -> line.startsWith("| F02 |") && line.contains("simulator"));
-        assertThat(folder.resolve("target/harness/F02.md")).doesNotExist();
-        assertThat(Files.readString(folder.resolve("target/harness/F01.md")))
+        assertThat(folder.resolve("F02.md")).doesNotExist();
+        assertThat(Files.readString(folder.resolve("F01.md")))
                 .contains("- seen")
                 .contains("--scenario F01 --rounds 5 --nodes 3 --brief --seed 42");
     }
@@ -72,17 +68,6 @@ class ReportTest {
         report.write(played, Result.skipped(played, "needs root"));
         assertThat(Files.readString(folder.resolve("README.md"))).contains("**BAD**");
         assertThat(Files.readString(folder.resolve("F06.md"))).contains("- P1: gone");
-    }
-
-    @Test
-    void theTableInTheManualMatchesTheCatalog() throws IOException {
-        Path manual = Path.of("../..", TABLE);
-        Path copy = Files.copy(manual, folder.resolve("README.md"));
-        Scenario elsewhere = Catalog.of("F02");
-        Report.in(folder).write(elsewhere, Result.skipped(elsewhere, ""));
-        assertThat(manual)
-                .as("run ./hadron harness for the changed scenario")
-                .hasSameTextualContentAs(copy);
     }
 
     @Test

@@ -178,6 +178,7 @@ final class Sights {
                                             "io.hadron.gateway..",
                                             "io.hadron.operations..",
                                             "io.hadron.worker..",
+                                            "io.hadron.harness.scenario",
                                             "io.hadron.bench..")),
                             Map.entry("org.openjdk.jmh..", List.of("io.hadron.bench..")),
                             Map.entry(
