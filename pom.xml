@@ -706,6 +706,54 @@
       </build>
     </profile>
     <profile>
+      <!-- Lets .ci/campaigns run one test class without Maven, with the class path and the flags of its module. -->
+      <id>campaigns</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-command</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="test.class.path" refid="maven.test.classpath"/>
+                    <echo file="${project.build.directory}/test-class-path" message="${test.class.path}"/>
+                    <echo file="${project.build.directory}/test-jvm.args">${test.argLine}</echo>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>junit-console</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.junit.platform:junit-platform-console-standalone:${junit.version}</artifact>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <overWriteReleases>true</overWriteReleases>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The formatter, Error Prone and NullAway. They take several times as long as the compiler, so
            other builds go without them. They run inside Maven, which needs a JDK 25 and .mvn/jvm.config for them. -->
       <id>lint</id>

@@ -1,0 +1,61 @@
+package io.hadron.harness.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.harness.scenario.Result.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the project's own campaigns without running them. */
+class CampaignsTest {
+    private static final Path ROOT = Path.of("../..");
+
+    @TempDir private Path folder;
+
+    @Test
+    void eachHasItsOwnNameAndInheritedTagsCount() throws IOException {
+        assertThat(CampaignMain.all(ROOT))
+                .map(Campaign::name)
+                .doesNotHaveDuplicates()
+                .contains("F45", "F108", "containers-F01", "AllClientsTest", "JoinTest")
+                .contains("WorkerKillsOnThreeNodesTest", "simulate-pipelines")
+                .doesNotContain("F02", "WorkerKills", "CampaignsTest");
+    }
+
+    @Test
+    void theManualShowsTheStoredResults() throws IOException {
+        assertThat(CampaignPages.render(ROOT, CampaignMain.all(ROOT)))
+                .isNotEmpty()
+                .allSatisfy((page, text) ->
+                        assertThat(page).as("run .ci/campaigns --pages").hasContent(text));
+    }
+
+    @Test
+    void aProcessWithoutAReportIsBad() throws IOException {
+        var setup = new Campaign.Setup(ROOT, folder, true, 1);
+        for (Campaign campaign : CampaignMain.all(ROOT)) {
+            int exitCode = campaign instanceof SimulationCampaign ? 1 : 0;
+            assertThat(campaign.judge(setup, exitCode).verdict()).isEqualTo(Verdict.BAD);
+        }
+    }
+
+    @Test
+    void aClassIsGoodOnlyIfAllItsTestsPassed() throws IOException {
+        assertThat(verdict("", 0)).isEqualTo(Verdict.GOOD);
+        assertThat(verdict("", 137)).isEqualTo(Verdict.BAD);
+        assertThat(verdict("<skipped>needs kcat</skipped>", 0)).isEqualTo(Verdict.SKIPPED);
+        assertThat(verdict("<failure>lost</failure>", 0)).isEqualTo(Verdict.BAD);
+        assertThat(verdict("<error>thrown</error>", 0)).isEqualTo(Verdict.BAD);
+    }
+
+    private Verdict verdict(String secondTest, int exitCode) throws IOException {
+        Files.writeString(
+                folder.resolve("TEST-junit-jupiter.xml"),
+                "<testsuite><testcase/><testcase>" + secondTest + "</testcase></testsuite>");
+        var setup = new Campaign.Setup(ROOT, folder, true, 1);
+        return new TaggedTests(ROOT, "SomeTest").judge(setup, exitCode).verdict();
+    }
+}
