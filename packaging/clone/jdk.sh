@@ -31,6 +31,12 @@ scan_jdks() {
     return 0
 }
 
+# Sets `found` to a JDK of exactly version 17, or fails.
+find_jdk_17() {
+    scan_jdks 17
+    [ -n "$found" ] && jdk_major "$found" && [ "$major" -eq 17 ]
+}
+
 find_jdk() {
     if [ -n "${HADRON_JAVA_HOME:-}" ]; then
         jdk_major "$HADRON_JAVA_HOME"

@@ -67,8 +67,7 @@ run_tests() {
     touch "$TARGET/test.started"
     java17=
     if [ "${HADRON_TEST_JAVA17:-}" = 1 ]; then
-        scan_jdks 17
-        [ -n "$found" ] && jdk_major "$found" && [ "$major" -eq 17 ] && java17="-Pjava17 -Djava17.home=$found"
+        if find_jdk_17; then java17="-Pjava17 -Djava17.home=$found"; else echo "SKIPPED java17: there is no JDK 17"; fi
     fi
     # Maven goes on after a failure, so that one broken module does not hide the state of the others; the verdict
     # is made below. Only warnings are logged, and what the test runs themselves report.
@@ -91,6 +90,7 @@ run_tests() {
     }
     show_crash_reports
     show_output_of_failed
+    find_in_modules target -name '*SimulationTest-output.txt' -newer "$TARGET/test.started" -exec grep -h '^Simulated ' {} + | sort
     find_in_modules target -name 'TEST-*.xml' -path '*-reports*' -newer "$TARGET/test.started" -exec cat {} + 2>/dev/null |
         LC_ALL=C awk -v status="$status" -v lane="$lane" -v seconds=$(($(date +%s) - begun)) -f "$PARTS/clone/summary.awk"
     status=$?
