@@ -52,6 +52,8 @@ final class ContainerNode implements Node {
         this.image = image;
         this.network = network;
         this.data = data;
+        // As with processes: the optimizing compilers of several nodes would starve the load.
+        set("HADRON_JVM_OPTS", "-XX:TieredStopAtLevel=1");
         set("HADRON_NODE_DATA", DATA + "/node");
         set("HADRON_LISTEN_HOST", "0.0.0.0");
         set("HADRON_LISTEN_PORT", Integer.toString(CLIENT_PORT));
