@@ -12,7 +12,13 @@ function text(name) {
 /^ *<(failure|error)[ >]/ { if (test != "") { failed[++n] = test; why[n] = text("type") ": " substr(text("message"), 1, 400); lines = 2 } test = "" }
 /^\tat io\.hadron\./ && lines-- > 0 { why[n] = why[n] "\n   " $0 }
 /<\/(failure|error|testcase)>/ { lines = 0 }
-/^ *<skipped[ >\/]/ { if (test != "") left[++m] = test (text("message") == "" ? "" : ": " text("message")); test = "" }
+/^ *<skipped[ >\/]/ {
+    reason = text("message")
+    # The report of a failed assumption has the reason only in its stack trace.
+    if (reason == "" && match($0, /Exception: (Assumption failed: )?/)) reason = substr($0, RSTART + RLENGTH)
+    if (test != "") left[++m] = test (reason == "" ? "" : ": " reason)
+    test = ""
+}
 END {
     bad = errors + failures
     print "\nThe slowest classes:"

@@ -130,6 +130,18 @@ class LauncherTest {
     }
 
     @Test
+    void aSkipNamesItsReason() throws Exception {
+        program(folder.resolve("bin/mvn"), "");
+        writeLater(
+                clone.resolve("tests/nested/target/surefire-reports/TEST-Nested.xml"),
+                """
+                <testcase name="mounts" classname="Nested">
+                <skipped><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: needs root
+                """);
+        assertThat(run(clone, "test").lines()).contains("SKIPPED Nested.mounts: needs root");
+    }
+
+    @Test
     void aChangeInANestedModuleStartsABuild() throws Exception {
         String building = "building Hadron (sources changed) ...";
         variables.remove("HADRON_NO_BUILD");
