@@ -8,31 +8,42 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the comparison of the client's classes does not see: values of constants, which compilers
- * copy into programs, and the kinds of failures, of which a {@code switch} may name all.
+ * The parts of the client and the plugin API that the comparison of their classes does not see.
+ * Compilers copy the values of constants into programs. A {@code switch} may name all kinds of
+ * failures. A record pattern names all components of a record, in their order.
  */
 final class ClientFacts {
-    private static final Path SOURCES = ROOT.resolve("client-java/src/main/java");
-
     private final Facts facts = new Facts();
 
     private ClientFacts() {}
 
     static Facts all() throws IOException, ReflectiveOperationException {
         ClientFacts client = new ClientFacts();
-        for (String name : List.of("io/hadron/client", "io/hadron/client/admin")) {
-            try (Stream<Path> files = Files.list(SOURCES.resolve(name))) {
-                for (Path file : files.filter(Sources::isType).toList()) {
-                    client.add(Sources.load(SOURCES, file));
-                }
+        client.addPackage("client-java", "io/hadron/client");
+        client.addPackage("client-java", "io/hadron/client/admin");
+        client.addPackage("integrations/plugin-api", "io/hadron/plugin");
+        return client.facts;
+    }
+
+    /** Returns the facts of a type and of its nested types. */
+    static Facts of(Class<?> type) throws ReflectiveOperationException {
+        ClientFacts client = new ClientFacts();
+        client.add(type);
+        return client.facts;
+    }
+
+    private void addPackage(String module, String name)
+            throws IOException, ReflectiveOperationException {
+        Path sources = ROOT.resolve(module).resolve("src/main/java");
+        try (Stream<Path> files = Files.list(sources.resolve(name))) {
+            for (Path file : files.filter(Sources::isType).toList()) {
+                add(Sources.load(sources, file));
             }
         }
-        return client.facts;
     }
 
     private void add(Class<?> type) throws ReflectiveOperationException {
@@ -41,7 +52,9 @@ final class ClientFacts {
         }
         for (Field field : type.getFields()) {
             boolean copied = field.getType().isPrimitive() || field.getType() == String.class;
-            if (copied && Modifier.isStatic(field.getModifiers())) {
+            // A plugin carries the version that it was compiled with, and later ones are higher.
+            boolean rises = field.getName().equals("API_VERSION");
+            if (copied && !rises && Modifier.isStatic(field.getModifiers())) {
                 facts.add(
                         "constant/" + type.getName() + "." + field.getName(),
                         String.valueOf(field.get(null)));
@@ -54,6 +67,13 @@ final class ClientFacts {
                             .map(Class::getSimpleName)
                             .sorted()
                             .collect(Collectors.joining(" ")));
+        }
+        if (type.isRecord()) {
+            facts.add(
+                    "record/" + type.getName(),
+                    Arrays.stream(type.getRecordComponents())
+                            .map(part -> part.getGenericType().getTypeName() + " " + part.getName())
+                            .collect(Collectors.joining(", ", "(", ")")));
         }
         for (Class<?> nested : type.getDeclaredClasses()) {
             add(nested);
