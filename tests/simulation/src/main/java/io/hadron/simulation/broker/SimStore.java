@@ -87,6 +87,10 @@ final class SimStore implements Store {
             after = pass(op, after);
         }
         CrashPoint point = after;
+        // A cut shares its write with the entries that replace the tail, so it passes both points.
+        boolean replacesTail =
+                point == CrashPoint.ENTRIES_DURABLE
+                        && ops.stream().anyMatch(StoreOp.TruncateSuffix.class::isInstance);
         Trace.print(life.now(), store.identity().nodeId(), () -> "writes " + summary(ops));
         queued++;
         store.submit(
@@ -94,6 +98,9 @@ final class SimStore implements Store {
                         ops,
                         () ->
                                 written.add(() -> {
+                                    if (replacesTail) {
+                                        life.pass(CrashPoint.CUT_DURABLE);
+                                    }
                                     if (point != null) {
                                         life.pass(point);
                                     }
