@@ -7,6 +7,7 @@ import io.hadron.core.partition.IntentTable;
 import io.hadron.history.Rule;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.broker.PublishedLog;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.broker.SimUpdate;
 import io.hadron.simulation.client.CompactionChecker;
@@ -16,10 +17,12 @@ import io.hadron.simulation.client.SimKeyWriter;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
 import io.hadron.simulation.controller.CompactedSetup;
+import io.hadron.simulation.world.CompactionSituation;
 import io.hadron.simulation.world.Dice;
 import io.hadron.storage.memory.DiskView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -131,6 +134,29 @@ public final class CompactionRun {
             }
         }
         return found;
+    }
+
+    /** Returns the situations that a finished run has met. */
+    Set<CompactionSituation> situations() {
+        PublishedLog published = cluster.audit().published();
+        Set<CompactionSituation> met = EnumSet.noneOf(CompactionSituation.class);
+        int cleaned = 0;
+        for (Cluster.Replica replica : replicas().stream().filter(this::isMember).toList()) {
+            Set<SimRecords.Fetched> removed = new HashSet<>(published.visible().values());
+            read(replica).forEach(removed::remove);
+            for (SimRecords.Fetched record : removed) {
+                if (!SimUpdate.of(record).deletes()) {
+                    met.add(CompactionSituation.VALUE_REMOVED);
+                } else if (!published.isReplaced(record)) {
+                    met.add(CompactionSituation.TOMBSTONE_PURGED);
+                }
+            }
+            cleaned += removed.isEmpty() ? 0 : 1;
+        }
+        if (cleaned > 1) {
+            met.add(CompactionSituation.SEVERAL_REPLICAS_CLEANED);
+        }
+        return met;
     }
 
     /** Checks the final state, and returns all broken rules. */

@@ -16,6 +16,7 @@ import io.hadron.simulation.cluster.Cluster;
 import io.hadron.simulation.controller.CompactedSetup;
 import io.hadron.simulation.controller.KafkaSetup;
 import io.hadron.simulation.world.Dice;
+import io.hadron.simulation.world.KafkaSituation;
 import io.hadron.simulation.world.Scheduler;
 import io.hadron.storage.memory.DiskView;
 import java.nio.ByteBuffer;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -207,6 +209,11 @@ final class KafkaRun {
             }
         }
         return checker.problems();
+    }
+
+    /** Returns the situations that a finished run has met. */
+    Set<KafkaSituation> situations() {
+        return checker.situations(cluster.audit().published().visible().values());
     }
 
     /**

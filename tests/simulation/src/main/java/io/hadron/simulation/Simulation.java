@@ -346,6 +346,10 @@ public final class Simulation {
                 && status.progress().outstanding() == 0;
     }
 
+    private void reached(Enum<?> situation) {
+        history.add(new Observation.Reached(situation.name()));
+    }
+
     private void finish() {
         if (!isSound()) {
             return;
@@ -408,9 +412,11 @@ public final class Simulation {
         }
         if (compaction != null) {
             problems.addAll(compaction.finish());
+            compaction.situations().forEach(this::reached);
         }
         if (kafka != null) {
             problems.addAll(kafka.finish());
+            kafka.situations().forEach(this::reached);
         }
         long skew = 2 * faults.mixture().control().skewMs();
         new HistoryChecker(new Tolerance(0, 0, skew))

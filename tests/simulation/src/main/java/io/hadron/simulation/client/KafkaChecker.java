@@ -6,10 +6,14 @@ import io.hadron.history.Rule;
 import io.hadron.history.Violation;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.broker.SimUpdate;
+import io.hadron.simulation.world.KafkaSituation;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Holds the records that readers are shown against what Kafka's producers asked for and were told.
@@ -113,6 +117,28 @@ public final class KafkaChecker {
                 broken(Rule.TA_ATOMICITY, "readers got " + seen + " of " + attempt);
             }
         }
+    }
+
+    /** Returns the situations that the transactions have met, after the readers have finished. */
+    public Set<KafkaSituation> situations(Collection<SimRecords.Fetched> compacted) {
+        Set<KafkaSituation> met = EnumSet.noneOf(KafkaSituation.class);
+        for (Attempt attempt : attempts) {
+            if (attempt.updates.stream().anyMatch(shown::containsKey)) {
+                met.add(
+                        attempt.committed
+                                ? KafkaSituation.COMMIT_READ
+                                : KafkaSituation.UNCONFIRMED_COMMIT_READ);
+            } else if (attempt.updates.stream().anyMatch(told::containsKey)) {
+                met.add(KafkaSituation.ACKED_RECORDS_ABORTED);
+            }
+            if (attempt.fenced) {
+                met.add(KafkaSituation.COMMIT_FENCED);
+            }
+        }
+        if (compacted.stream().map(SimUpdate::of).map(SimUpdate::id).anyMatch(shown::containsKey)) {
+            met.add(KafkaSituation.COMMIT_IN_COMPACTED_STREAM);
+        }
+        return met;
     }
 
     public void broken(Rule rule, String text) {

@@ -12,6 +12,7 @@ import io.hadron.simulation.cluster.RunPart;
 import io.hadron.simulation.cluster.RunScene;
 import io.hadron.simulation.controller.SchedulePlan;
 import io.hadron.simulation.world.Life;
+import io.hadron.simulation.world.ScheduleSituation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class ScheduleRun implements RunPart {
     private final SimRecords records = new SimRecords();
     private final List<ModelSchedule> schedules = new ArrayList<>();
     private int changes;
+    private long lastTerm;
     private long healedMs;
 
     public ScheduleRun(RunScene scene, SchedulePlan plan) {
@@ -88,7 +90,24 @@ public final class ScheduleRun implements RunPart {
                     .take(event, appendedMs)
                     .ifPresent(problem ->
                             scene.broken(Rule.Y1_DUE_TIMES_ONCE, problem + ": " + event));
+            noteSituations(event);
         }
+    }
+
+    private void noteSituations(SimRecords.Fetched event) {
+        if (scene.isFaulty()) {
+            scene.reached(ScheduleSituation.EVENT_UNDER_FAULTS);
+        }
+        if (changes > 0) {
+            scene.reached(ScheduleSituation.EVENT_AFTER_CHANGE);
+        }
+        if (lastTerm > 0 && event.term() > lastTerm) {
+            scene.reached(ScheduleSituation.EVENT_IN_LATER_TERM);
+        }
+        if (!event.value().contains("\"skipped\":0")) {
+            scene.reached(ScheduleSituation.TIMES_SKIPPED);
+        }
+        lastTerm = event.term();
     }
 
     @Override
