@@ -93,7 +93,6 @@
       <properties>
         <!-- Compiling the simulator with the optimizing compiler takes longer than playing these few seeds. -->
         <test.jvm.tier>1</test.jvm.tier>
-        <test.forks>2</test.forks>
       </properties>
     </profile>
     <profile>

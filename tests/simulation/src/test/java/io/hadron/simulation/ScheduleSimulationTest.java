@@ -1,23 +1,24 @@
 package io.hadron.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import io.hadron.simulation.world.ScheduleSituation;
+import java.util.List;
 
-import org.junit.jupiter.api.Test;
+/** The runs with schedules: each due time has one event, or is counted as skipped. */
+class ScheduleSimulationTest extends SimulatedMode {
+    private static final int QUICK_SEEDS = 10;
+    private static final int SEEDS = 400;
 
-class ScheduleSimulationTest {
-    private static final long SEEDS = Long.getLong("hadron.simulation.seeds", 1_000) / 3;
-
-    @Test
-    void eachDueTimeHasOneEvent() {
-        var batch = SeedBatch.run(SimulationOptions.seed(1).withSchedules(), SEEDS, 1);
-        assertThat(batch.allBad())
-                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
-                .isEmpty();
+    ScheduleSimulationTest() {
+        super("schedules", SimulationOptions.seed(1).withSchedules(), QUICK_SEEDS, SEEDS);
     }
 
-    @Test
-    void aSeedReplaysExactly() {
-        var options = SimulationOptions.seed(3).withSchedules();
-        assertThat(Simulation.run(options)).isEqualTo(Simulation.run(options));
+    @Override
+    List<Goals> goals() {
+        return List.of(Goals.situations(ScheduleSituation.values()));
+    }
+
+    @Override
+    List<Integer> pinned() {
+        return List.of(80);
     }
 }

@@ -3,26 +3,31 @@ package io.hadron.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.simulation.workflow.model.Turn;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The runs with workflows. {@link SimulationTest} looks for their planted bugs. */
-class WorkflowSimulationTest {
-    private static final long SEEDS = Long.getLong("hadron.simulation.seeds", 1_000);
-    private static final long FROM = Long.getLong("hadron.simulation.from", 1);
+/** The runs with workflows, which must agree with a naive model. */
+class WorkflowSimulationTest extends SimulatedMode {
+    private static final int QUICK_SEEDS = 10;
+    private static final int SEEDS = 1_000;
 
-    @Test
-    void everySeedAgreesWithTheModel() {
-        int threads = Runtime.getRuntime().availableProcessors();
-        var batch = SeedBatch.run(SimulationOptions.seed(FROM).withWorkflows(), SEEDS, threads);
+    WorkflowSimulationTest() {
+        super("workflows", SimulationOptions.seed(1).withWorkflows(), QUICK_SEEDS, SEEDS);
+    }
 
-        assertThat(batch.allBad())
-                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
-                .isEmpty();
-        if (SEEDS >= 1_000 || (FROM == 1 && SEEDS >= 300)) {
-            assertThat(batch.reached())
-                    .containsAll(Stream.of(Turn.values()).map(Enum::name).toList());
-        }
+    @Override
+    List<Goals> goals() {
+        return List.of(Goals.of("turns", Turn.values()));
+    }
+
+    @Override
+    List<Integer> pinned() {
+        return List.of(124, 172, 5, 55, 34, 2);
+    }
+
+    @Override
+    int replays() {
+        return 5;
     }
 
     @Test
@@ -41,13 +46,5 @@ class WorkflowSimulationTest {
     void uniqueSparesEventsThatAnEarlierRevisionHasPassed() {
         assertThat(Simulation.run(SimulationOptions.seed(31618).withWorkflows()).problems())
                 .isEmpty();
-    }
-
-    @Test
-    void aSeedReplaysExactly() {
-        for (long seed = 1; seed <= 5; seed++) {
-            var options = SimulationOptions.seed(seed).withWorkflows();
-            assertThat(Simulation.run(options)).isEqualTo(Simulation.run(options));
-        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.history.History;
+import io.hadron.simulation.Lanes;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.controller.Load;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** V2: one replica of three is lost, and writes go on after a pause that has a bound. */
 class MinorityDownTest {
 
-    private static final int SEEDS = 100;
+    private static final int SEEDS = Lanes.seeds(5, 100);
     private static final int PRODUCERS = 6;
     private static final long LOST_AT_MS = 2_000;
 

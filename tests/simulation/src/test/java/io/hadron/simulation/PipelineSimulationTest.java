@@ -1,0 +1,32 @@
+package io.hadron.simulation;
+
+import java.util.List;
+
+/** The runs with a pipeline. */
+class PipelineSimulationTest extends SimulatedMode {
+    private static final int QUICK_SEEDS = 1;
+    private static final int SEEDS = 50;
+
+    PipelineSimulationTest() {
+        super("pipelines", SimulationOptions.seed(1).withPipelines(), QUICK_SEEDS, SEEDS);
+    }
+
+    @Override
+    List<Goals> goals() {
+        return List.of(
+                new Goals(
+                        "situations",
+                        List.of(
+                                "delay ended",
+                                "leader with a trimmed log",
+                                "open transaction passed",
+                                "payloads moved",
+                                "pipeline deleted",
+                                "state copied")));
+    }
+
+    @Override
+    List<Integer> pinned() {
+        return List.of(15, 16);
+    }
+}
