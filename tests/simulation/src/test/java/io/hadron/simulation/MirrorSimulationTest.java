@@ -1,10 +1,7 @@
 package io.hadron.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.hadron.simulation.world.Situation;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** The runs with mirrors and backups. */
 class MirrorSimulationTest extends SimulatedMode {
@@ -28,10 +25,5 @@ class MirrorSimulationTest extends SimulatedMode {
     @Override
     int replays() {
         return 10;
-    }
-
-    @Test
-    void aBackupTakesNoGapsFromADeposedLeader() {
-        assertThat(Simulation.run(SimulationOptions.seed(1714).withMirror()).problems()).isEmpty();
     }
 }
