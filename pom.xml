@@ -682,6 +682,7 @@
         <!-- Most modules wait for the one before, which must then use both processors. -->
         <test.forks>2</test.forks>
         <maven.javadoc.skip>true</maven.javadoc.skip>
+        <enforcer.skip>true</enforcer.skip>
         <maven.source.skip>true</maven.source.skip>
       </properties>
       <build>

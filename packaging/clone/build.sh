@@ -12,7 +12,7 @@ need_maven() {
 
 maven() {
     jvm_flags
-    MAVEN_OPTS="$jvm -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -Dstyle.color=never -f "$ROOT/pom.xml" "$@"
+    MAVEN_OPTS="$jvm -Xms1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -Dstyle.color=never -f "$ROOT/pom.xml" "$@"
 }
 
 # find_in_modules PATH EXPRESSION...: runs find on PATH of every module of the build, at any depth.

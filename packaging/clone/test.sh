@@ -45,7 +45,7 @@ show_last_output() {
 run_linters() {
     say "formatting and checking the modules that changed (all of them take several minutes) ..."
     # Error Prone is loaded anew for each module, which would fill the default code cache.
-    MAVEN_OPTS="-Xms1g -XX:ReservedCodeCacheSize=256m ${MAVEN_OPTS:-}"
+    MAVEN_OPTS="-XX:ReservedCodeCacheSize=256m ${MAVEN_OPTS:-}"
     maven -q -T 2 -fae -Plint test-compile "$@" < /dev/null
 }
 
