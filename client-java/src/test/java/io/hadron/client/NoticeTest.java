@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client reports what it waits for. If it gives up, the failure names the same reason. */
 @Timeout(60)
+@Tag("slow")
 class NoticeTest {
     private final List<String> notices = new CopyOnWriteArrayList<>();
     private FakeBroker broker;
@@ -266,7 +267,6 @@ class NoticeTest {
     }
 
     @Test
-    @Tag("slow")
     void aLateAttemptGetsOnlyTheRestOfTheTimeout() {
         Duration timeout = Duration.ofSeconds(8);
         Duration refusing = Duration.ofSeconds(4);

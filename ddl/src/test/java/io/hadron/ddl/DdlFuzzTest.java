@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Texts that are nearly right, and texts that are not: always a result, soon, and printable. */
 @Timeout(60)
+@Tag("slow")
 class DdlFuzzTest {
     private static final String GOOD =
             """
@@ -106,7 +107,6 @@ class DdlFuzzTest {
     }
 
     @Test
-    @Tag("slow")
     void longRunsOfOnePieceAreReadInTime() {
         for (String piece : PIECES) {
             check(piece.repeat(60_000 / piece.length()));

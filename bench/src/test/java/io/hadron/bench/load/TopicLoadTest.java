@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the load on topics counts arrivals, not sent messages. */
+@Tag("slow")
 class TopicLoadTest {
     /** Delivers at once, but loses the first messages. */
     private static final class Lossy implements TopicDriver {

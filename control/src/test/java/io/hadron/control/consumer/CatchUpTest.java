@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -119,6 +120,7 @@ class CatchUpTest {
     }
 
     @Test
+    @Tag("slow")
     void aDiskThatStandsStillHoldsLittleMemory() throws InterruptedException {
         try (ReplicaCluster cluster = new ReplicaCluster(seed)) {
             cluster.start();

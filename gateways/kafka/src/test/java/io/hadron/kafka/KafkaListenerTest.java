@@ -70,6 +70,7 @@ class KafkaListenerTest {
     }
 
     @Test
+    @Tag("slow")
     void theManualListsExactlyTheMetrics() throws IOException {
         TestCluster node = TestCluster.single();
         try (RawClient client = node.raw(1)) {

@@ -23,6 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
@@ -33,6 +34,7 @@ import org.springframework.context.annotation.Import;
 
 /** Runs the order of the guide in one application, which has only the rights of its stages. */
 @Timeout(300)
+@Tag("slow")
 class OrderWorkflowTest {
     private static final Path GUIDE = Path.of("../../docs/guide/spring.md");
     private static final String PIPELINE = "shop/fulfil";

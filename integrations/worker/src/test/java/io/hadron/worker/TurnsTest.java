@@ -146,6 +146,7 @@ class TurnsTest extends WithWorkers {
     }
 
     @Test
+    @Tag("slow")
     void aBadSecretFailsAtOpenBeforeAnyData() throws IOException {
         tenant.apply("{kind: Account, metadata: {name: a}, spec: {secrets: {key: crm-key}}}");
         connect("account: a");

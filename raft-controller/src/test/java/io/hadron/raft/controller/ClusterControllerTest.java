@@ -49,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +141,7 @@ class ClusterControllerTest {
     }
 
     @Test
+    @Tag("slow")
     void theLogShrinksBehindSnapshotsAndTheStateStays() throws Exception {
         Timing small = new Timing(Duration.ofMillis(50), Duration.ofSeconds(10), 100, 50);
         long digest;

@@ -9,11 +9,13 @@ import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.FeatureLevel;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("slow")
 class ControllerAccessTest {
     @Test
     void commandsEnterTheLogOnlyFromTheirLevelOnAndOutlastARestart(@TempDir Path dir)

@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 of a real process under load, again and again: nothing that was confirmed is lost. */
 @Timeout(300)
+@Tag("slow")
 class ControllerCrashTest {
     private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 4);
 

@@ -22,6 +22,7 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class TornEntryTest {
     }
 
     @Test
+    @Tag("slow")
     void aVoterOfThreeIsFilledByTheOthers() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 3, 0)) {
             int torn = cluster.follower();

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class LevelGateTest {
     }
 
     @Test
+    @Tag("slow")
     void theCommandEntersTheLogOnlyWhenAllMembersKnowTheLevel() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 2, 0)) {
             cluster.run(1, started(1, 2, 2));

@@ -12,12 +12,14 @@ import java.util.List;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader goes on sending to all members, and believes what they answer. */
 @Timeout(120)
+@Tag("slow")
 class ControllerSendersTest {
     private static final Timing UNHURRIED =
             new Timing(Duration.ofSeconds(1), Duration.ofSeconds(10), 50_000, 10_000);

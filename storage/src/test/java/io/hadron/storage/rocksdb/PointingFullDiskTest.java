@@ -1,6 +1,9 @@
 package io.hadron.storage.rocksdb;
 
+import org.junit.jupiter.api.Tag;
+
 /** The same, with all batches in payload files. */
+@Tag("slow")
 class PointingFullDiskTest extends FullDiskTest {
     @Override
     PayloadPolicy payloads() {

@@ -5,8 +5,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** The same, with all batches in payload files. */
+@Tag("slow")
 class PointingRetentionTest extends RetentionTest {
     @Override
     PayloadPolicy payloads() {

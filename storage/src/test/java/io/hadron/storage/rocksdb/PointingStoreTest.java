@@ -1,8 +1,10 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.StorageConfig;
+import org.junit.jupiter.api.Tag;
 
 /** The same store, with all batches in payload files, of which there are many small ones. */
+@Tag("slow")
 class PointingStoreTest extends RocksStoreTest {
     @Override
     PayloadPolicy payloads(StorageConfig config) {

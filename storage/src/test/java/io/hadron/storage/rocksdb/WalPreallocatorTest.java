@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The write-ahead log with zeros after its end, and with gaps. */
+@Tag("slow")
 class WalPreallocatorTest {
     private static final int BATCHES = WalPreallocator.SURPLUS + 40;
     private static final int PAYLOAD = 5_000;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,7 +33,7 @@ abstract class SimulatedMode {
     /** Returns seeds that together reach all goals, the shortest run first. */
     abstract List<Integer> pinned();
 
-    /** Returns how many seeds are played twice outside the quick lane. */
+    /** Returns how many seeds are played twice. */
     int replays() {
         return 4;
     }
@@ -64,9 +65,10 @@ abstract class SimulatedMode {
     }
 
     @Test
+    @Tag("slow")
     void aSeedReplaysExactly() {
         checkReplay(pinned().getFirst());
-        for (int seed = 1; seed <= Lanes.seeds(0, replays()); seed++) {
+        for (int seed = 1; seed <= replays(); seed++) {
             checkReplay(seed);
         }
     }

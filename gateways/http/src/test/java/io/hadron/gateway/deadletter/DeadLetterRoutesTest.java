@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
+@Tag("slow")
 class DeadLetterRoutesTest {
     private final TestNode node = TestNode.secured();
     private final Http http = node.http();
@@ -155,7 +156,6 @@ class DeadLetterRoutesTest {
     }
 
     @Test
-    @Tag("slow")
     void twoRedrivesAtOnceSendAllTheirMatchesBeyondTheWindowOfTheGroup() {
         write(1_650, 1);
         var tax =

@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ class MembersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("slow")
     void membersSharePartitionsAndGoOnAfterTheCommit(String protocol) {
         group.publish(topic, 0, "a");
         group.publish(topic, 1, "b");
@@ -67,6 +69,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("slow")
     void assignmentFollowsTheTopic() throws Exception {
         try (var member = group.consumer("consumer")) {
             member.subscribe(List.of(topic));

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -80,6 +81,7 @@ class StageProgramsTest {
     }
 
     @Test
+    @Tag("slow")
     void anEventLoopRestsOnlyWithoutTimers() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/node")), "needs Node.js");
         String script =

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SourceTasksTest extends WithSource {
@@ -191,6 +192,7 @@ class SourceTasksTest extends WithSource {
     }
 
     @Test
+    @Tag("slow")
     void trimmingKeepsADelayedTaskAndTheCount() {
         source.shard("a", 280);
         source.shard("late", 1, "a");

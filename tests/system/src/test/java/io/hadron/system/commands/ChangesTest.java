@@ -96,6 +96,7 @@ class ChangesTest {
     }
 
     @Test
+    @Tag("slow")
     void lettersThatFillTheLimitsOfTheirStreamAreRedriven() {
         apply("Stream", "in", "maxRecordSize: 16KiB");
         apply("Stream", "dead", "maxRecordSize: 100B");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The first commands of a new user, and how they end. */
 @Tag("e2e")
+@Tag("slow")
 class FirstRunTest {
     private static final TestNode NODE = TestNode.shared();
 
