@@ -33,7 +33,9 @@ final class SeedSearch {
         List<Candidate> chosen = new ArrayList<>();
         while (!missing(goals, chosen).equals(missing(goals, candidates))) {
             Set<String> open = missing(goals, chosen);
-            chosen.add(Collections.max(candidates, Comparator.comparingDouble(run -> gain(run, open))));
+            chosen.add(
+                    Collections.max(
+                            candidates, Comparator.comparingDouble(run -> gain(run, open))));
         }
         chosen.sort(Comparator.comparingLong(Candidate::events));
         for (Candidate run : List.copyOf(chosen).reversed()) {
