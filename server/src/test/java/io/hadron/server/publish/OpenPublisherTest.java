@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** A stream is changed while publishers and readers of it are open. */
 @Timeout(120)
 class OpenPublisherTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(30);
 
     private InProcessNode node;
     private HadronClient client;

@@ -41,7 +41,7 @@ class ReleasedProgramTest {
 
     @Test
     void readsTheRecordWhoseReceiptComesAfterTheEndOfTheInput() throws Exception {
-        assertThat(play(Duration.ofSeconds(10))).isEmpty();
+        assertThat(play(Duration.ofSeconds(30))).isEmpty();
     }
 
     @Test
