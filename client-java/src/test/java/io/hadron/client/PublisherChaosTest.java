@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * are refused. Then compares the receipts with the records on the stream.
  */
 @Timeout(60)
+@Tag("slow")
 class PublisherChaosTest {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 3_000;

@@ -26,10 +26,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class CleanerTest {
     private static final Duration LONG = Trio.TOMBSTONES.multipliedBy(10);
     private static final Duration A_PASS = Trio.AFTER.multipliedBy(2);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -93,6 +94,7 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("slow")
     void leadershipMovesOverABadNetwork() throws InterruptedException {
         underLoad(
                 AckLevel.MAJORITY,

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The versions, features, metrics and settings that clients and operators rely on. */
+@Tag("slow")
 class KafkaListenerTest {
     /** Most ranges come from Kafka's library, whose upgrade must not change them unnoticed. */
     private static final String VERSIONS =
@@ -70,7 +71,6 @@ class KafkaListenerTest {
     }
 
     @Test
-    @Tag("slow")
     void theManualListsExactlyTheMetrics() throws IOException {
         TestCluster node = TestCluster.single();
         try (RawClient client = node.raw(1)) {
@@ -91,7 +91,6 @@ class KafkaListenerTest {
     }
 
     @Test
-    @Tag("slow")
     void theAdvertisedAddressAndTheLongestTransactionAreSettings() {
         try (TestCluster node =
                         TestCluster.start(

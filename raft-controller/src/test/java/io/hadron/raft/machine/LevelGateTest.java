@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An older node stops at a command that it cannot read: it must never find one in its log. */
 @Timeout(120)
+@Tag("slow")
 class LevelGateTest {
     @TempDir Path dir;
 
@@ -71,7 +72,6 @@ class LevelGateTest {
     }
 
     @Test
-    @Tag("slow")
     void theCommandEntersTheLogOnlyWhenAllMembersKnowTheLevel() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 2, 0)) {
             cluster.run(1, started(1, 2, 2));

@@ -150,6 +150,7 @@ class AdminServerTest {
     }
 
     @Test
+    @Tag("slow")
     void closesAConnectionThatAsksWithoutReading() throws Exception {
         byte[] request = "GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {

@@ -119,6 +119,7 @@ class GatewayPortTest {
     }
 
     @Test
+    @Tag("slow")
     void aBodyIsAskedForOnlyWithAKnownCallerAndFreeMemory() throws IOException {
         start(32, NEVER, NEVER);
         assertThat(head(announce("/api/refuse", MAX_BODY))).startsWith("HTTP/1.1 401");

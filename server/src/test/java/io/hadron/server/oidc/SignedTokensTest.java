@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class SignedTokensTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyThreeAlgorithmsAreAccepted() throws Exception {
         JWK rsa = new RSAKeyGenerator(2048).generate();
         issuer.publish(issuer.key, rsa);

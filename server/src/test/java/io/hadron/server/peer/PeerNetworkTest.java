@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PeerNetworkTest {
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
@@ -50,7 +51,6 @@ class PeerNetworkTest {
     }
 
     @Test
-    @Tag("slow")
     void messagesOfManyGroupsArriveWholeAndInOrder() throws IOException {
         Watched one = patient(1);
         Watched two = patient(2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows that the check of the coverage can fail, and that the search finds new seeds. */
@@ -29,6 +30,7 @@ class CoverageTest {
     }
 
     @Test
+    @Tag("slow")
     void theSearchNamesAGoalThatNoSeedReaches() {
         var options = SimulationOptions.seed(1).withSchedules().withNodes(1);
         assertThat(SeedSearch.advise(options, 1, List.of("nowhere")))

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkflowRoutesTest {
@@ -93,6 +94,7 @@ class WorkflowRoutesTest {
     }
 
     @Test
+    @Tag("slow")
     void aJoinBeyondTheLimitOfHttpFailsItsAttempt() {
         picks(9).forEach(pick -> settle(pick, box("x".repeat(1_000_000))));
         shop.http().post(pipeline + "/stages/ship/receive?wait=60s").error(413);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Commands on the cluster and its nodes, and connections to the wrong port. */
 @Tag("e2e")
+@Tag("slow")
 class ClusterTest {
     private static final TestNode NODE = TestNode.shared();
 

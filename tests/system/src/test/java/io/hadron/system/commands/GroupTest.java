@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands on consumer groups and dead letters. */
 @Tag("e2e")
+@Tag("slow")
 class GroupTest {
     private static final TestNode NODE = TestNode.shared();
 

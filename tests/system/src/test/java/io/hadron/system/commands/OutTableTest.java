@@ -120,6 +120,7 @@ class OutTableTest {
     }
 
     @Test
+    @Tag("slow")
     void idsOutliveRetentionAndThenBecomeTooOld() {
         create("{ids: integer, maxIds: 10}");
         assertThat(
@@ -157,6 +158,7 @@ class OutTableTest {
     }
 
     @Test
+    @Tag("slow")
     void anOpenTransactionHoldsItsIdsAndARollbackFreesThem() {
         create("{ids: text}");
         try (HadronClient client = NODE.client();

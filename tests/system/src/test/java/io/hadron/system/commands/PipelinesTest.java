@@ -165,6 +165,7 @@ class PipelinesTest {
     }
 
     @Test
+    @Tag("slow")
     void oneProgramAnswersManyLinesAndAnOverrunIsKilled() throws IOException, InterruptedException {
         String first = order("1");
         order("2");

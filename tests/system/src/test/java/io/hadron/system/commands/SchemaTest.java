@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands plan, apply, get, describe, delete and wait. */
 @Tag("e2e")
+@Tag("slow")
 class SchemaTest {
     private static final TestNode NODE = TestNode.shared();
 
