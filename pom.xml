@@ -121,7 +121,10 @@
     <test.jvm.tier>1</test.jvm.tier>
     <!-- Modules with long tests run several classes at a time. -->
     <test.forks>1</test.forks>
-    <test.argLine>${test.jvm.flags} ${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} -ea -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.argLine>
+    <!-- For modules that others wait for, and whose slow tests need the machine: two processes in the quick lane alone. -->
+    <test.forks.quick>1</test.forks.quick>
+    <test.jvm.start></test.jvm.start>
+    <test.argLine>${test.jvm.flags} ${test.jvm.start} ${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} -ea -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.argLine>
   </properties>
 
   <dependencyManagement>
@@ -679,8 +682,9 @@
       <id>quick</id>
       <properties>
         <excludedGroups>slow</excludedGroups>
-        <!-- Most modules wait for the one before, which must then use both processors. -->
-        <test.forks>2</test.forks>
+        <!-- These tests spend much of their time on loading classes. The other lanes verify the byte code. -->
+        <test.jvm.start>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -XX:SweeperThreshold=75</test.jvm.start>
+        <test.forks.quick>2</test.forks.quick>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <enforcer.skip>true</enforcer.skip>
         <maven.source.skip>true</maven.source.skip>

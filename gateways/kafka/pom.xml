@@ -14,6 +14,7 @@
   <description>The Kafka listener of a node</description>
 
   <properties>
+    <test.forks>${test.forks.quick}</test.forks>
     <errorprone.module>-Xep:FutureReturnValueIgnored:OFF</errorprone.module>
   </properties>
 
