@@ -11,8 +11,8 @@ need_maven() {
 }
 
 maven() {
-    jvm_flags short-lived
-    MAVEN_OPTS="$jvm -Xms1g -XX:MetaspaceSize=256m -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn -B -Dstyle.color=never -f "$ROOT/pom.xml" "$@"
+    jvm_flags
+    MAVEN_OPTS="$jvm -Xms1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -Dstyle.color=never -f "$ROOT/pom.xml" "$@"
 }
 
 # find_in_modules PATH EXPRESSION...: runs find on PATH of every module of the build, at any depth.
