@@ -1,6 +1,7 @@
 package io.hadron.client.internal.consume;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Tracks when a consumer last took or settled a message of one channel. If the group has an ack
@@ -12,14 +13,20 @@ final class Activity {
 
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private volatile long lastNanos = System.nanoTime();
+    private final LongSupplier nanos;
+    private volatile long lastNanos;
 
     /** Messages of deliveries up to this number may have gone back to the group. */
     private volatile long doubtfulTo;
 
+    Activity(LongSupplier nanos) {
+        this.nanos = nanos;
+        lastNanos = nanos.getAsLong();
+    }
+
     /** Notes that the consumer has taken or settled a message. */
     void seen() {
-        long now = System.nanoTime();
+        long now = nanos.getAsLong();
         if (now - lastNanos > STEP_NANOS) { // saves writes when many threads call this
             lastNanos = now;
         }
@@ -35,7 +42,7 @@ final class Activity {
      * that have just arrived.
      */
     boolean mayHaveLost(long delivery, long arrivedNanos) {
-        long now = System.nanoTime();
+        long now = nanos.getAsLong();
         return delivery <= doubtfulTo
                 || (now - lastNanos > QUIET_NANOS && now - arrivedNanos > QUIET_NANOS);
     }

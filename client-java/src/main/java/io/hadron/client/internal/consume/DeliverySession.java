@@ -40,7 +40,7 @@ final class DeliverySession implements ChannelHandler {
     private volatile long epoch;
     private volatile boolean reportsTakes;
     private volatile boolean knowsReturns;
-    private final Activity activity = new Activity();
+    private final Activity activity = new Activity(System::nanoTime);
     private final TakeReports takeReports;
     private final SettleSender settlements;
 
