@@ -5,6 +5,7 @@
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <filter class="io.hadron.server.logging.NotReady"/>
+    <filter class="io.hadron.server.logging.ClosedStream"/>
     <filter class="io.hadron.server.logging.KafkaNoise"/>
     <encoder>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0} %line%n%trace</pattern>

@@ -17,10 +17,7 @@ import org.junit.jupiter.api.Test;
 class LogLineTest {
     @Test
     void noClientForgesALine() throws Exception {
-        LoggerContext context = new LoggerContext();
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(context);
-        configurator.doConfigure(LogLineTest.class.getResource("/logback.xml"));
+        LoggerContext context = configured();
         ConsoleAppender<ILoggingEvent> appender =
                 (ConsoleAppender<ILoggingEvent>) context.getLogger("ROOT").getAppender("stderr");
         assertThat(appender.getTarget()).isEqualTo("System.err");
@@ -49,10 +46,7 @@ class LogLineTest {
 
     @Test
     void messagesToAControllerThatEndsAreNoErrors() throws Exception {
-        LoggerContext context = new LoggerContext();
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(context);
-        configurator.doConfigure(LogLineTest.class.getResource("/logback.xml"));
+        LoggerContext context = configured();
         var appender = context.getLogger("ROOT").getAppender("stderr");
         Throwable ends =
                 Class.forName("org.apache.ratis.protocol.exceptions.ServerNotReadyException")
@@ -64,6 +58,29 @@ class LogLineTest {
         assertThat(appender.getFilterChainDecision(error(context, new IOException("disk"))))
                 .isEqualTo(FilterReply.NEUTRAL);
         context.stop();
+    }
+
+    @Test
+    void anAnswerToAKilledPeerLeavesNoStackTrace() throws Exception {
+        LoggerContext context = configured();
+        var appender = context.getLogger("ROOT").getAppender("stderr");
+        var closed = error(context, new IOException("Stream closed before write could take place"));
+        var other = error(context, new IOException("Flow control window exceeded"));
+        assertThat(appender.getFilterChainDecision(closed)).isEqualTo(FilterReply.NEUTRAL);
+
+        closed.setLoggerName("org.apache.ratis.thirdparty.io.grpc.netty.NettyServerHandler");
+        other.setLoggerName(closed.getLoggerName());
+        assertThat(appender.getFilterChainDecision(closed)).isEqualTo(FilterReply.DENY);
+        assertThat(appender.getFilterChainDecision(other)).isEqualTo(FilterReply.NEUTRAL);
+        context.stop();
+    }
+
+    private static LoggerContext configured() throws Exception {
+        LoggerContext context = new LoggerContext();
+        JoranConfigurator configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        configurator.doConfigure(LogLineTest.class.getResource("/logback.xml"));
+        return context;
     }
 
     private static LoggingEvent error(LoggerContext context, Throwable thrown) {
