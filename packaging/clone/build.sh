@@ -117,6 +117,16 @@ build() {
     unlock_build
 }
 
+# The tests hold the lock of the build and need the whole machine, so a training waits for their end.
+# Fails if a new build has removed the folder of this training meanwhile.
+await_quiet() {
+    while kill -0 "$(cat "$TARGET/build.lock/pid")"; do
+        touch "$TARGET/training.pid"
+        sleep 2
+    done
+    [ -d "$MAKING" ]
+}
+
 # The id of an old training may belong to another process by now.
 is_training() {
     [ -n "$(find "$TARGET/training.pid" -mmin -15)" ] && ps -o stat= -p "$(cat "$TARGET/training.pid")" | grep -qv Z

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # AOT caches. A training run records the classes that a start loads, and the methods that run under load.
 # The launcher sets CACHES to their folder, and RUNTIME to a word that names the Java runtime.
+# It also defines await_quiet, which returns when a training may begin.
 
 # Sets `aot` to the cache named $1. Fails if there is none.
 find_cache() {
@@ -40,6 +41,7 @@ train() {
 # Waits $1 seconds, so that the user's command has the machine. Succeeds if $2 MiB of memory and disk are spare then.
 await_room() {
     sleep "$1"
+    await_quiet || return 1
     memory=$(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' /proc/meminfo)
     [ -z "$memory" ] || [ $((memory / 1024)) -ge "$2" ] || return 1
     # A limit of the service or container must also hold the user's node.

@@ -193,6 +193,31 @@ class LauncherTest {
         }
     }
 
+    @Test
+    void theTrainingWaitsWhileTheTestsHoldTheLock() throws Exception {
+        Process tests = new ProcessBuilder("cat").start();
+        try {
+            write(clone.resolve("build.lock/pid"), tests.pid() + "\n");
+            write(
+                    clone.resolve("hadron"),
+                    """
+                    cd "${0%/*}"; TARGET=.; MAKING=.
+                    . packaging/launcher/caches.sh; . packaging/clone/build.sh
+                    sleep() { [ "$1" = 0 ] || { echo waits; read -r _; }; }
+                    await_room 0 0 2> /dev/null; echo goes on
+                    """);
+            Process training = start(clone);
+            var output = training.inputReader(StandardCharsets.UTF_8);
+            assertThat(output.readLine()).isEqualTo("waits");
+
+            tests.destroyForcibly().waitFor();
+            training.getOutputStream().close();
+            assertThat(output.lines()).containsExactly("goes on");
+        } finally {
+            tests.destroy();
+        }
+    }
+
     private Outcome run(Path home, String... arguments) throws IOException, InterruptedException {
         Process process = start(home, arguments);
         List<String> lines = process.inputReader(StandardCharsets.UTF_8).lines().toList();
