@@ -18,7 +18,10 @@ public final class CampaignMain {
         } catch (IllegalArgumentException e) {
             System.err.println("campaigns: " + e.getMessage() + "; see .ci/campaigns --help");
             System.exit(USAGE);
-        } catch (IOException | InterruptedException e) {
+        } catch (InterruptedException e) {
+            System.err.println("campaigns: " + e.getMessage() + "; the same command goes on");
+            System.exit(CampaignRunner.FAILED);
+        } catch (IOException e) {
             System.err.println("campaigns: " + e);
             System.exit(CampaignRunner.FAILED);
         }
