@@ -74,7 +74,8 @@ def repeat(call, *arguments):
 
 
 def copy():
-    producer = Producer({"bootstrap.servers": brokers, "transactional.id": copies})
+    # The guide's remedy: librdkafka 2.14 looks for a new group coordinator only when a connection changes its state.
+    producer = Producer({"bootstrap.servers": brokers, "transactional.id": copies, "connections.max.idle.ms": 5000})
     repeat(producer.init_transactions)
     consumer = connect_consumer(copies, [topic], False)
 

@@ -43,6 +43,9 @@ class AllClientsTest {
         library("librdkafka-debian", () -> Client.librdkafka(DEBIAN_PYTHON, CLASSIC));
         library("librdkafka-conda", () -> Client.librdkafka(CONDA_PYTHON, CLASSIC));
         library("librdkafka-conda-kip848", () -> Client.librdkafka(CONDA_PYTHON, KIP_848));
+        TRIALS.put(
+                "librdkafka-conda-idle",
+                scene -> IdleCopier.run(scene, Client.librdkafka(CONDA_PYTHON, CLASSIC)));
         library("kafka-python-debian", () -> Client.kafkaPython(DEBIAN_PYTHON));
         library("kafka-python-conda", () -> Client.kafkaPython(CONDA_PYTHON));
         library("kafkajs", Client::kafkaJs);
