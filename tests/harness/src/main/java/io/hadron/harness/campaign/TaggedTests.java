@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -151,9 +152,18 @@ record TaggedTests(Path module, String type) implements Campaign {
             for (int i = 0; i < found.getLength(); i++) {
                 Element test = (Element) found.item(i).getParentNode();
                 causes.add(
-                        test.getAttribute("name") + ": " + found.item(i).getTextContent().strip());
+                        test.getAttribute("name") + ": " + message(found.item(i).getTextContent()));
             }
         }
         return causes;
+    }
+
+    /** Puts the text before the stack on one line, because AssertJ begins with a line break. */
+    private static String message(String trace) {
+        return trace.lines()
+                .takeWhile(line -> !line.startsWith("\tat "))
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 }

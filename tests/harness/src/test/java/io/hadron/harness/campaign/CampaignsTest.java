@@ -51,11 +51,23 @@ class CampaignsTest {
         assertThat(verdict("<error>thrown</error>", 0)).isEqualTo(Verdict.BAD);
     }
 
+    @Test
+    void aCauseHasTheWholeMessageWithoutTheStack() throws IOException {
+        String trace = "AssertionError: \nexpected: 3\n but was: 2\n\tat Some.test(Some.java:1)";
+        assertThat(judge("<failure>" + trace + "</failure>", 1).causes())
+                .containsExactly("second(): AssertionError: expected: 3 but was: 2");
+    }
+
     private Verdict verdict(String secondTest, int exitCode) throws IOException {
+        return judge(secondTest, exitCode).verdict();
+    }
+
+    private Campaign.Judgement judge(String secondTest, int exitCode) throws IOException {
         Files.writeString(
                 folder.resolve("TEST-junit-jupiter.xml"),
-                "<testsuite><testcase/><testcase>" + secondTest + "</testcase></testsuite>");
+                "<testsuite><testcase/><testcase name='second()'>%s</testcase></testsuite>"
+                        .formatted(secondTest));
         var setup = new Campaign.Setup(ROOT, folder, true, 1);
-        return new TaggedTests(ROOT, "SomeTest").judge(setup, exitCode).verdict();
+        return new TaggedTests(ROOT, "SomeTest").judge(setup, exitCode);
     }
 }
