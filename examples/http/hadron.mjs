@@ -8,7 +8,7 @@ export const namespace = process.env.HADRON_NAMESPACE ?? 'default';
  * @typedef {{ticket: string, attempt: number}} Item
  * @typedef {{key: string | null, value: string}} Message
  * @typedef {{idempotencyKey: string, root: Message, inputs: Record<string, Message>}} Task
- * @typedef {{ack: true} | {reject: string} | {retryAfter: string, reason?: string}
+ * @typedef {{ack: true} | {fail: string} | {reject: string} | {retryAfter: string, reason?: string}
  *   | {outputs: Record<string, {key?: string | null, value: unknown}>}} Verdict
  */
 
@@ -103,7 +103,7 @@ export async function serve(source, most, handle) {
         verdicts.push({ ticket: item.ticket, ...(await handle(item)) });
       } catch (error) {
         console.error(`attempt ${item.attempt} failed: ${error}`);
-        verdicts.push({ ticket: item.ticket, retryAfter: '10s', reason: String(error) });
+        verdicts.push({ ticket: item.ticket, fail: String(error) });
       }
     }
     left -= await settle(verdicts);

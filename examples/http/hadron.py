@@ -87,6 +87,6 @@ def serve(source: str, most: int, handle: Callable[[Json], Json]) -> None:
                 verdict = handle(item)
             except Exception as error:
                 print(f"attempt {item['attempt']} failed: {error!r}", file=sys.stderr)
-                verdict = {"retryAfter": "10s", "reason": repr(error)}
+                verdict = {"fail": repr(error)}
             verdicts.append({"ticket": item["ticket"], **verdict})
         left -= settle(verdicts)

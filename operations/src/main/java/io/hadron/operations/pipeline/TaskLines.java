@@ -34,6 +34,7 @@ public final class TaskLines {
             List.of(
                     "outputs",
                     "notices",
+                    "fail",
                     "retryAfter",
                     "reject",
                     "reason",
@@ -103,7 +104,7 @@ public final class TaskLines {
                                         + String.join(", ", RESULTS));
                     }
                 });
-        for (String name : List.of("reject", "retryAfter", "extend", "reason")) {
+        for (String name : List.of("fail", "reject", "retryAfter", "extend", "reason")) {
             boolean absent = name.equals("reason") ? !node.hasNonNull(name) : !node.has(name);
             if (!absent && !node.path(name).isTextual()) {
                 throw new IllegalArgumentException(
@@ -113,6 +114,10 @@ public final class TaskLines {
         if (Stream.of("outputs", "retryAfter", "reject", "extend").filter(node::has).count() > 1) {
             throw new IllegalArgumentException(
                     "a line has only one of outputs, retryAfter, reject and extend");
+        }
+        if (node.has("fail") && node.size() > (node.has("idempotencyKey") ? 2 : 1)) {
+            throw new IllegalArgumentException(
+                    "fail stands alone: its text is the reason, and the back-off gives the delay");
         }
         if (node.has("idempotencyKey") && !key.equals(Json.text(node, "idempotencyKey"))) {
             throw new IllegalArgumentException("the program's answer names another task");
@@ -124,6 +129,12 @@ public final class TaskLines {
         }
         if (node.has("extend")) {
             return new Answer(DurationText.parse(node.path("extend").asText()), null, false);
+        }
+        if (node.has("fail")) {
+            return new Answer(
+                    null,
+                    StageOutcome.retryLater(node.path("fail").asText()),
+                    node.has("idempotencyKey"));
         }
         if (node.has("retryAfter")) {
             return new Answer(

@@ -32,7 +32,7 @@ record Settlement(String ticket, @Nullable String taskKey, Verdict verdict, Char
     private static final long MAX_MEMORY = 29 << 20;
 
     private static final List<String> VERDICTS =
-            List.of("ack", "outputs", "notices", "reply", "retryAfter", "reject", "extend");
+            List.of("ack", "outputs", "notices", "reply", "fail", "retryAfter", "reject", "extend");
 
     /**
      * Checks a whole body.
@@ -116,7 +116,7 @@ record Settlement(String ticket, @Nullable String taskKey, Verdict verdict, Char
         if (item.has("ack")) {
             if (!item.path("ack").booleanValue()) {
                 throw new IllegalArgumentException(
-                        "ack must be true; a failure is retryAfter or reject");
+                        "ack must be true; a failure is fail, retryAfter or reject");
             }
             return new Verdict.Ack();
         }

@@ -71,7 +71,7 @@ public final class WorkRoutes implements AutoCloseable {
                 Route.post("/settle", "Settles tickets of any node.")
                         .body(
                                 "application/json",
-                                "An array of objects, each with a ticket and one of ack, outputs, reply, retryAfter, reject and extend.")
+                                "An array of objects, each with a ticket and one of ack, outputs, reply, fail, retryAfter, reject and extend.")
                         .handle(this::settle));
     }
 

@@ -55,6 +55,10 @@ class WorkLimitsTest {
                         "{'ticket':'t','ack':true,'reject':'x'}",
                         "{'ticket':'t','reject':'x','reject':'y'}",
                         "{'ticket':'t','retryAfter':10}",
+                        "{'ticket':'t','fail':true}",
+                        "{'ticket':'t','fail':null,'outputs':{}}",
+                        "{'ticket':'t','fail':'x','outputs':{}}",
+                        "{'ticket':'t','fail':'x','retryAfter':'1s'}",
                         "{'ticket':'t','extend':'soon'}",
                         "{'ticket':'t','reply':'49'}")) {
             shop.http()

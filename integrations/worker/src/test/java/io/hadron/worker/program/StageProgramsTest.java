@@ -169,12 +169,19 @@ class StageProgramsTest {
     }
 
     @Test
+    void failLeavesTheDelayToTheStage() {
+        assertThat(TaskLines.answer("{\"fail\": \"why\", \"idempotencyKey\": \"k\"}", "k"))
+                .isEqualTo(new TaskLines.Answer(null, StageOutcome.retryLater("why"), true));
+    }
+
+    @Test
     void ambiguousLinesAreRefused() {
         Map.of(
                         "{'reject': 'a', 'reject': 'b'}", "twice",
                         "{'outputs': {'o': {'value': 1}, 'o': {'value': 2}}}", "twice",
                         "{'notices': [{'topic': 'a', 'topic': 'b'}]}", "twice",
                         "{'reject': false}", "must be a string",
+                        "{'fail': 'a', 'reject': 'b'}", "stands alone",
                         "{'reject': null}", "must be a string",
                         "{'retryAfter': '1s', 'reason': {}}", "must be a string",
                         "{'extend': []}", "must be a string")
