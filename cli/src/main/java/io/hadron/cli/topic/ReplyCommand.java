@@ -102,9 +102,9 @@ final class ReplyCommand extends CliCommand {
         try (program) {
             program.write(Objects.requireNonNullElse(request.value(), new byte[0]), true);
             StringJoiner reply = new StringJoiner("\n");
-            for (String line = program.next(deadline);
+            for (String line = program.next(deadline, Program.LATE_OUTPUT);
                     line != null;
-                    line = program.next(deadline)) {
+                    line = program.next(deadline, Program.LATE_OUTPUT)) {
                 if (reply.add(line).length() > TopicNames.MAX_BATCH_BYTES) {
                     throw new IOException("the command printed more than 512 KiB");
                 }

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a pushed program for one connector or job.
@@ -48,14 +47,9 @@ record Launcher(Workspace workspace, List<String> command, Context context, Cons
                 value);
     }
 
-    Program start(ProcessBuilder builder, int maxLineBytes) throws IOException {
-        return start(builder, maxLineBytes, null);
-    }
-
-    private Program start(ProcessBuilder builder, int maxLineBytes, @Nullable OutputStream raw)
-            throws IOException {
+    Program start(ProcessBuilder builder, Program.Output form) throws IOException {
         Process process = workspace.start(builder);
-        Program program = new Program(process, maxLineBytes, raw, log);
+        Program program = new Program(process, form, log);
         var _ =
                 process.onExit()
                         .thenRunAsync(
@@ -72,7 +66,7 @@ record Launcher(Workspace workspace, List<String> command, Context context, Cons
     /** Waits for the rate limit, and runs one call whose output need not be text. */
     void run(ProcessBuilder builder, InputStream input, OutputStream output) throws Exception {
         context.permit();
-        try (ProgramCall call = new ProgramCall(start(builder, 0, output), input)) {
+        try (var call = new ProgramCall(start(builder, new Program.Output.Raw(output)), input)) {
             var _ = call.next(); // no line comes, only the end
         }
     }
@@ -83,7 +77,7 @@ record Launcher(Workspace workspace, List<String> command, Context context, Cons
         context.permit();
         // Base64 and escapes make a line longer than its record.
         int maxLineBytes = Math.clamp(2L * maxRecordSize, Program.MAX_LINE_BYTES, 1 << 30);
-        return new ProgramCall(start(builder, maxLineBytes), input);
+        return new ProgramCall(start(builder, new Program.Output.Lines(maxLineBytes)), input);
     }
 
     boolean flag(String name) {

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +43,26 @@ public final class Program implements AutoCloseable {
     private static final int MAX_ERROR_BYTES = 1 << 20;
     private static final long LAST_WORDS_MS = 500;
     private static final long TERM_SECONDS = 5;
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    /** The shortest wait for a result that a background process, such as tee, may still pass on. */
+    public static final Duration LATE_OUTPUT = Duration.ofSeconds(1);
+
+    /** How a program's standard output is read. */
+    sealed interface Output {
+        /** Lines, until the last process has closed the pipe. */
+        record Lines(int maxBytes) implements Output {}
+
+        /** The lines of one answer. A background process cannot hold up their end. */
+        record OneAnswer() implements Output {}
+
+        /** Bytes, which go to the stream as they are. */
+        record Raw(OutputStream target) implements Output {}
+    }
 
     private final Process process;
+    private final InputStream printed;
+    private final Consumer<String> say;
     private final BlockingQueue<Optional<String>> lines;
     private final int maxLineBytes;
     private final ExecutorService input =
@@ -59,37 +78,41 @@ public final class Program implements AutoCloseable {
     private volatile boolean stopped;
 
     /**
+     * Starts a command that answers one task or request.
+     *
      * @param say receives the lines of the program's standard error
      */
     public Program(String command, Consumer<String> say) throws IOException {
-        // A terminal sends Ctrl-C to the program too, which would end it without its grace.
-        this(
-                new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command).start(),
-                MAX_LINE_BYTES,
-                null,
-                say);
+        this(command, new Output.OneAnswer(), say);
     }
 
-    /**
-     * @param raw gets the output as it is; null = the output is read as lines
-     */
-    Program(Process process, int maxLineBytes, @Nullable OutputStream raw, Consumer<String> say) {
+    Program(String command, Output form, Consumer<String> say) throws IOException {
+        // A terminal sends Ctrl-C to the program too, which would end it without its grace.
+        this(new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command).start(), form, say);
+    }
+
+    Program(Process process, Output form, Consumer<String> say) {
         this.process = process;
-        this.maxLineBytes = maxLineBytes;
+        this.say = say;
+        maxLineBytes = form instanceof Output.Lines(int maxBytes) ? maxBytes : MAX_LINE_BYTES;
+        printed =
+                form instanceof Output.OneAnswer
+                        ? new CuttableOutput(process.getInputStream())
+                        : process.getInputStream();
         // The queue is bounded in lines, so it is shorter where they may be longer.
         lines = new ArrayBlockingQueue<>(maxLineBytes > MAX_LINE_BYTES ? 1 : 16);
-        output = Thread.ofPlatform().daemon().name("program-out").start(() -> readOutput(raw));
+        output = Thread.ofPlatform().daemon().name("program-out").start(() -> readOutput(form));
         errors = Thread.ofPlatform().daemon().name("program-err").start(() -> readErrors(say));
     }
 
-    private void readOutput(@Nullable OutputStream raw) {
+    private void readOutput(Output form) {
         outputThread = Rest.ownThread();
         try {
-            try (InputStream printed = process.getInputStream()) {
-                if (raw == null) {
-                    readLines(new LineReader(printed, maxLineBytes));
+            try (printed) {
+                if (form instanceof Output.Raw(OutputStream target)) {
+                    printed.transferTo(target);
                 } else {
-                    printed.transferTo(raw);
+                    readLines(new LineReader(printed, maxLineBytes));
                 }
             } catch (IOException | OutOfMemoryError e) {
                 unreadable =
@@ -117,8 +140,8 @@ public final class Program implements AutoCloseable {
     private void readErrors(Consumer<String> say) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         byte[] part = new byte[8 << 10];
-        try (InputStream printed = process.getErrorStream()) {
-            for (int count = printed.read(part); count >= 0; count = printed.read(part)) {
+        try (InputStream pipe = process.getErrorStream()) {
+            for (int count = pipe.read(part); count >= 0; count = pipe.read(part)) {
                 int from = 0;
                 for (int end = 0; end <= count; end++) {
                     if (end == count || part[end] == '\n') {
@@ -230,6 +253,39 @@ public final class Program implements AutoCloseable {
             throw new TimeoutException();
         }
         return line.orElse(null);
+    }
+
+    /**
+     * As {@link #next(long)}, but the output of one answer also ends if the program has ended and
+     * nothing has come for the given time. A daemon that it has started may keep the pipe open.
+     */
+    public @Nullable String next(long deadlineNanos, Duration quiet)
+            throws InterruptedException, TimeoutException {
+        if (!(printed instanceof CuttableOutput cuttable)) {
+            return next(deadlineNanos);
+        }
+        // The polls are counted, so that a pause of this process does not pass for quiet.
+        long polls = 0;
+        for (long left = deadlineNanos - System.nanoTime();
+                left > 0;
+                left = deadlineNanos - System.nanoTime()) {
+            Optional<String> line =
+                    lines.poll(Math.min(left, POLL.toNanos()), TimeUnit.NANOSECONDS);
+            if (line != null) {
+                return line.orElse(null);
+            }
+            if (process.isAlive()) {
+                continue;
+            }
+            if (++polls == LATE_OUTPUT.dividedBy(POLL)) {
+                say.accept(
+                        "warning: the program has ended, but a process that it started keeps its output open; redirect that output to avoid this wait");
+            }
+            if (polls > quiet.dividedBy(POLL) && cuttable.cut()) {
+                break;
+            }
+        }
+        return next(deadlineNanos);
     }
 
     /** Tells whether the program waits for more input, and all its lines have been taken. */

@@ -84,7 +84,7 @@ public final class ProgramPlugin {
         public StageHandler open(Context context) {
             Launcher launcher = launchers.apply(context);
             return new StagePrograms(
-                    () -> launcher.start(launcher.builder(List.of()), Program.MAX_LINE_BYTES),
+                    form -> launcher.start(launcher.builder(List.of()), form),
                     launcher.flag("lines"),
                     new TaskLines(launcher.flag("jsonValues")),
                     launcher.log());

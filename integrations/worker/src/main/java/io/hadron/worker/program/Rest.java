@@ -58,6 +58,17 @@ final class Rest {
     }
 
     /**
+     * Returns whether a result of {@link #ownThread} waits for something other than a processor.
+     */
+    static boolean sleeps(Path thread) {
+        try {
+            return read(thread, "status").contains("State:\tS");
+        } catch (IOException e) {
+            return false; // the thread has ended
+        }
+    }
+
+    /**
      * Returns true if the program is at rest and its output is used up. One pass could miss data
      * that moves between two processes, so a second pass must find that no thread has run.
      *

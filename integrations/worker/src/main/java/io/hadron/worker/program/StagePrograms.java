@@ -59,7 +59,7 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
      * @param kept whether a program handles many tasks
      */
     public StagePrograms(String command, boolean kept, TaskLines lines, Consumer<String> say) {
-        this(() -> new Program(command, say), kept, lines, say);
+        this(form -> new Program(command, form, say), kept, lines, say);
     }
 
     StagePrograms(Starter starter, boolean kept, TaskLines lines, Consumer<String> say) {
@@ -114,14 +114,18 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
     }
 
     interface Starter {
-        Program start() throws IOException;
+        Program start(Program.Output form) throws IOException;
     }
 
     /** The outcome of a task, and whether its program may get another one. */
     private record Result(StageOutcome outcome, boolean reusable) {}
 
     private Program start() throws IOException {
-        Program started = starter.start();
+        Program started =
+                starter.start(
+                        kept
+                                ? new Program.Output.Lines(Program.MAX_LINE_BYTES)
+                                : new Program.Output.OneAnswer());
         all.add(started);
         return started;
     }
@@ -131,7 +135,9 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
         long deadline = System.nanoTime() + task.timeout().plus(SLACK).toNanos();
         program.writeLine(lines.task(task), !kept);
         StageOutcome outcome = null;
-        for (String line = program.next(deadline); line != null; line = program.next(deadline)) {
+        for (String line = program.next(deadline, quiet(task, null));
+                line != null;
+                line = program.next(deadline, quiet(task, outcome))) {
             if (line.isBlank()) {
                 continue;
             }
@@ -166,6 +172,21 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
                     Objects.requireNonNullElse(failure, "the program ended without a result"));
         }
         return new Result(Objects.requireNonNullElse(outcome, StageOutcome.done()), false);
+    }
+
+    /**
+     * Returns how long the output may stay open after the program's end. Without a result the wait
+     * is long, because no output means success, and a late line may say otherwise.
+     */
+    private static Duration quiet(StageTask task, @Nullable StageOutcome result) {
+        if (result != null) {
+            return BRIEF;
+        }
+        return Duration.ofMillis(
+                Math.clamp(
+                        task.timeout().toMillis() / 3,
+                        Program.LATE_OUTPUT.toMillis(),
+                        END.toMillis()));
     }
 
     /**
