@@ -92,7 +92,8 @@ train_load() {
     # Only what has arrived may be waited for.
     yes "$line" | head -n 150000 | train_cli pub train --quiet --url "$1" -F - &&
         train_cli sub train --group train --create --count 50000 --url "$1" > /dev/null &&
-        train_tool training.TransactionTraining "$1" train
+        train_tool training.TransactionTraining "$1" train &&
+        train_tool training.HandoverTraining "$1" train
 }
 
 train_cli() { train_tool HadronCli "$@"; }

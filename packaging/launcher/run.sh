@@ -59,11 +59,19 @@ run() {
         "-Dhadron.launcher=$ROOT/hadron" "-Dhadron.home=$ROOT" -cp "$CP" "$main" "$@"
 }
 
+# Java refuses sizes that contradict each other. A file of flags may hold any.
+user_sizes_heap() {
+    case " ${HADRON_JVM_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+        *-Xm[nsx]* | *HeapSize=* | *NewSize* | *NewRatio=* | *-XX:*RAM* | *' @'* | *OptionsFile=* | *-XX:Flags=*) return 0 ;;
+    esac
+    [ -n "${HADRON_HEAP:-}" ]
+}
+
 run_server() {
     case ${1:-} in start) heap=-Xmx1g ;; *) heap=-Xmx256m ;; esac
     class_path "$LIB"
     use_aot server
-    jvm_flags server
+    if user_sizes_heap; then jvm_flags server; else jvm_flags server default-heap; fi
     run io.hadron.server.ServerMain "$jvm ${HADRON_HEAP:-$heap}" "$@"
 }
 

@@ -13,6 +13,7 @@ import io.hadron.bench.feature.KeysCommand;
 import io.hadron.bench.feature.PipelineCommand;
 import io.hadron.bench.page.PageCommand;
 import io.hadron.bench.scale.ScaleCommand;
+import io.hadron.bench.waiting.WaitingCommand;
 import io.hadron.client.HadronException;
 import java.util.Locale;
 import picocli.CommandLine;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Command;
             CopiesCommand.class,
             WorkersCommand.class,
             ScaleCommand.class,
+            WaitingCommand.class,
             JmhCommand.class,
             LoadProcessCommand.class,
         })

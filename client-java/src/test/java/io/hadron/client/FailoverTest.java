@@ -175,6 +175,19 @@ class FailoverTest {
     }
 
     @Test
+    void aLeaderThatFellSilentIsLeftForAStandInOfTheSameTerm() {
+        second.heartbeatMs = 10 * NO_HEARTBEAT_MS;
+        second.lead(STREAM, 0, "n2", false);
+        Publisher publisher = publisher();
+        awaitAll(publish(publisher, 0, 10));
+        second.silent = true;
+        List<CompletableFuture<Receipt>> receipts = publish(publisher, 10, 100);
+        first.standIn(STREAM, 0, "n3");
+        awaitAll(receipts);
+        assertThat(first.values(STREAM, 0)).isEqualTo(numbers(100));
+    }
+
+    @Test
     void anEntryNodeThatFellSilentIsNotWaitedFor() {
         Publisher publisher = publisher();
         awaitAll(publish(publisher, 0, 10));

@@ -9,6 +9,7 @@ import java.time.Duration;
  * @param dir the data directory
  * @param syncInterval in mode {@link SyncMode#INTERVAL}, the longest time before a completed write
  *     is synced
+ * @param writeOnce whether large batches are stored only in the files of the journal
  */
 public record StorageConfig(
         Path dir,
@@ -16,12 +17,23 @@ public record StorageConfig(
         Duration syncInterval,
         StorageMemory memory,
         StorageLimits limits,
-        StorageSpace space) {
+        StorageSpace space,
+        boolean writeOnce) {
     public StorageConfig {
         if (syncInterval.toMillis() < 1 || syncInterval.toMillis() > 60_000) {
             throw new IllegalArgumentException(
                     "storage.sync-interval must be between 1ms and 60s: " + syncInterval);
         }
+    }
+
+    public StorageConfig(
+            Path dir,
+            SyncMode sync,
+            Duration syncInterval,
+            StorageMemory memory,
+            StorageLimits limits,
+            StorageSpace space) {
+        this(dir, sync, syncInterval, memory, limits, space, true);
     }
 
     /** The default settings for a directory. */
@@ -36,18 +48,22 @@ public record StorageConfig(
     }
 
     public StorageConfig withSync(SyncMode mode) {
-        return new StorageConfig(dir, mode, syncInterval, memory, limits, space);
+        return new StorageConfig(dir, mode, syncInterval, memory, limits, space, writeOnce);
     }
 
     public StorageConfig withMemory(StorageMemory other) {
-        return new StorageConfig(dir, sync, syncInterval, other, limits, space);
+        return new StorageConfig(dir, sync, syncInterval, other, limits, space, writeOnce);
     }
 
     public StorageConfig withLimits(StorageLimits other) {
-        return new StorageConfig(dir, sync, syncInterval, memory, other, space);
+        return new StorageConfig(dir, sync, syncInterval, memory, other, space, writeOnce);
+    }
+
+    public StorageConfig withWriteOnce(boolean once) {
+        return new StorageConfig(dir, sync, syncInterval, memory, limits, space, once);
     }
 
     public StorageConfig withSpace(StorageSpace other) {
-        return new StorageConfig(dir, sync, syncInterval, memory, limits, other);
+        return new StorageConfig(dir, sync, syncInterval, memory, limits, other, writeOnce);
     }
 }

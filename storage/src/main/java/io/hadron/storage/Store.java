@@ -73,6 +73,18 @@ public interface Store extends AutoCloseable {
     void forEachState(long group, byte[] prefix, StateVisitor visitor);
 
     /**
+     * Like {@link #forEachState(long, StateVisitor)}, but only for a range of keys. Deleted keys in
+     * the range take time until the store has compacted them, so keep it narrow.
+     *
+     * @param from inclusive
+     * @param to exclusive
+     */
+    void forEachState(long group, byte[] from, byte[] to, StateVisitor visitor);
+
+    /** Estimates the size of a state on disk. The latest writes may be missing. */
+    long stateBytes(long group);
+
+    /**
      * Finds the first batch with a record timestamp of at least {@code timestampMs}. Takes
      * logarithmic time, unless a deleted batch had a later timestamp than the remaining ones.
      *

@@ -12,10 +12,15 @@ public interface StoreObserver {
     default void committed(int writes, long bytes, long nanos) {}
 
     /**
-     * The write-ahead log was synced. In mode {@link SyncMode#ALWAYS}, the time covers the whole
-     * group commit.
+     * The journal was synced. In mode {@link SyncMode#ALWAYS}, the time covers the whole group
+     * commit.
      */
     default void synced(long nanos) {}
+
+    /** Runs the completions of one commit, at once and on this thread. */
+    default void completing(Runnable completions) {
+        completions.run();
+    }
 
     /** The free disk space crossed a limit of {@link StorageSpace}. */
     default void spaceChanged(SpaceState now, long freeBytes) {}

@@ -2,6 +2,7 @@ package io.hadron.storage;
 
 import io.hadron.storage.WriteRefusal.Reason;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,16 @@ public sealed interface StoreOp {
     record DeleteState(long group, byte[] key) implements StoreOp {
         public DeleteState {
             requireGroup(group);
+        }
+    }
+
+    /** Removes the keys of the state from one up to, but without, a later one. */
+    record DeleteStateRange(long group, byte[] from, byte[] to) implements StoreOp {
+        public DeleteStateRange {
+            requireGroup(group);
+            if (Arrays.compareUnsigned(from, to) >= 0) {
+                throw new IllegalArgumentException("an empty range of keys");
+            }
         }
     }
 

@@ -17,7 +17,8 @@ public final class Batches {
         return batch;
     }
 
-    static void fill(ByteBuffer batch, long base, int records, long maxTimestampMs, byte[] body) {
+    public static void fill(
+            ByteBuffer batch, long base, int records, long maxTimestampMs, byte[] body) {
         batch.clear();
         batch.putLong(base)
                 .putInt(BatchFrame.HEADER_BYTES + body.length - 12)

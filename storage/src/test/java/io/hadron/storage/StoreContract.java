@@ -318,6 +318,41 @@ public abstract class StoreContract {
         assertThat(state(target, 2, new byte[0])).isEmpty();
     }
 
+    @Test
+    void readsAndDeletesARangeOfAState() {
+        Store target = create();
+        for (int key : new int[] {1, 2, 127, 128, 255}) {
+            write(
+                    target,
+                    new StoreOp.PutState(1, new byte[] {(byte) key}, new byte[0]),
+                    new StoreOp.PutState(2, new byte[] {(byte) (key + 2)}, new byte[0]));
+        }
+        assertThat(range(target, 2, 255, 9)).containsExactly(2, 127, 128);
+        assertThat(range(target, 0, 255, 2)).containsExactly(1, 2);
+        assertThat(range(target, 3, 127, 9)).isEmpty();
+        assertThat(range(target, 2, 2, 9)).isEmpty();
+        assertThat(range(target, 128, 2, 9)).isEmpty();
+        write(
+                target,
+                new StoreOp.DeleteStateRange(1, new byte[] {2}, new byte[] {(byte) 128}),
+                new StoreOp.PutState(1, new byte[] {5}, new byte[0]));
+        assertThat(range(target, 0, 255, 9)).containsExactly(1, 5, 128);
+        crashProcess(target);
+        target = reopen();
+        assertThat(range(target, 0, 255, 9)).containsExactly(1, 5, 128);
+        assertThat(state(target, 2, new byte[0])).hasSize(5);
+    }
+
+    private static List<Integer> range(Store target, int from, int to, int most) {
+        List<Integer> keys = new ArrayList<>();
+        target.forEachState(
+                1,
+                new byte[] {(byte) from},
+                new byte[] {(byte) to},
+                (key, _) -> keys.add(key[0] & 0xFF) && keys.size() < most);
+        return keys;
+    }
+
     private static List<Integer> state(Store target, long group, byte[] prefix) {
         List<Integer> values = new ArrayList<>();
         target.forEachState(

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** Starts Hadron the way its users do. */
 public final class HadronLauncher implements Launcher {
@@ -29,7 +30,7 @@ public final class HadronLauncher implements Launcher {
     private final Path launcher;
     private final String moreConfig;
     private final int nodes;
-    private final Map<String, String> variables;
+    private final IntFunction<Map<String, String>> variables;
 
     /**
      * Creates a launcher.
@@ -45,6 +46,15 @@ public final class HadronLauncher implements Launcher {
     /** Creates a launcher whose nodes get further settings as environment variables. */
     public HadronLauncher(
             Path launcher, String moreConfig, int nodes, Map<String, String> variables) {
+        this(launcher, moreConfig, nodes, _ -> variables);
+    }
+
+    /** Creates a launcher with variables for each node. The first node has the number 1. */
+    public HadronLauncher(
+            Path launcher,
+            String moreConfig,
+            int nodes,
+            IntFunction<Map<String, String>> variables) {
         this.variables = variables;
         this.launcher = launcher;
         this.moreConfig = moreConfig;
@@ -148,7 +158,7 @@ public final class HadronLauncher implements Launcher {
                 NodeCommand.launcher(launcher)
                         .arguments("start", "--config", configFile(dir, node).toString())
                         .set("HADRON_HEAP", String.join(" ", HEAP))
-                        .set(variables)
+                        .set(variables.apply(node))
                         .set("HADRON_LIMITS_MAX_CONNECTIONS", MOST_CONNECTIONS),
                 dir.resolve("broker-" + node + ".log"));
     }

@@ -70,7 +70,9 @@ public final class KafkaLauncher implements Launcher {
      */
     static Path libraries(Path peer, String name) {
         Path libraries = peer.resolve("target/lib");
-        if (!Files.isDirectory(libraries)) {
+        // A changed pom may name another version.
+        if (libraries.toFile().lastModified() <= peer.resolve("pom.xml").toFile().lastModified()) {
+            Directories.delete(libraries);
             System.err.println("downloading " + name + " with Maven (only once) ...");
             String pom = peer.resolve("pom.xml").toString();
             run(List.of("mvn", "-B", "-q", "-f", pom, "dependency:copy-dependencies"));

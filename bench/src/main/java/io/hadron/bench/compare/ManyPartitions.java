@@ -12,10 +12,12 @@ import io.hadron.client.PublisherOptions;
 import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.FeatureLevel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
@@ -28,6 +30,10 @@ public final class ManyPartitions {
     private static final int RECORDS_OF_A_BATCH = 4;
 
     private static final int BUSY_PERCENT = 50;
+
+    /** Saves the wait of five minutes. Older builds refuse the variable. */
+    private static final Map<String, String> SOON_DORMANT =
+            Map.of("HADRON_CLUSTER_DORMANT_AFTER", "30s");
 
     private final HadronLauncher launcher;
     private final Path work;
@@ -83,12 +89,29 @@ public final class ManyPartitions {
     /** Measures only the kill, on a new cluster whose idle partitions hold no records. */
     public static KilledNode.Times afterKill(Path script, Path dir, int partitions) {
         ManyStreams streams = new ManyStreams(partitions);
-        HadronLauncher launcher = new HadronLauncher(script, "", 3);
+        HadronLauncher launcher =
+                new HadronLauncher(
+                        script, "", 3, knowsDormancy(script, dir) ? SOON_DORMANT : Map.of());
         try (Broker broker = launcher.start(dir, true);
                 HadronClient client = ManyStreams.connect(broker.url())) {
             streams.create(client);
             awaitRest(broker);
             return killLast(client, streams, broker, node -> launcher.restart(dir, node));
+        }
+    }
+
+    /** Prints {@link #afterKill} for a launcher, an empty directory and a number of partitions. */
+    public static void main(String[] words) {
+        System.out.println(
+                afterKill(Path.of(words[0]), Path.of(words[1]), Integer.parseInt(words[2])));
+    }
+
+    private static boolean knowsDormancy(Path script, Path dir) {
+        try (Broker broker =
+                        new HadronLauncher(script, "", 1)
+                                .start(Directories.fresh(dir, "probe"), true);
+                HadronClient client = ManyStreams.connect(broker.url())) {
+            return client.admin().status().featureLevel() >= FeatureLevel.JOURNAL;
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -42,6 +43,23 @@ public record ProcessStat(long pid, long parent, double cpuSeconds, double reape
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+        return found;
+    }
+
+    /** Returns the processor seconds of each compiler thread of a JVM, by the thread's id. */
+    public static Map<Long, Double> compilers(long pid) {
+        Map<Long, Double> found = new HashMap<>();
+        Path tasks = PROC.resolve(pid + "/task");
+        for (String task : Objects.requireNonNullElse(tasks.toFile().list(), new String[0])) {
+            try {
+                String line = Files.readString(tasks.resolve(task + "/stat"));
+                if (line.contains(" CompilerThre)")) {
+                    found.put(Long.parseLong(task), parse(pid, line).cpuSeconds());
+                }
+            } catch (IOException e) {
+                // The thread has ended.
+            }
         }
         return found;
     }

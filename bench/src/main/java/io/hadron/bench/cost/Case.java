@@ -17,6 +17,7 @@ record Case(Unit unit, Protocol protocol, boolean tls) {
                 all.add(new Case(unit, protocol, true));
             }
         }
+        all.removeIf(each -> each.unit == Unit.BULK && each.protocol != Protocol.NATIVE);
         return all;
     }
 
@@ -44,6 +45,14 @@ record Case(Unit unit, Protocol protocol, boolean tls) {
         return (unit + "-" + protocol + (tls ? "-tls" : "-plain")).toLowerCase(Locale.ROOT);
     }
 
+    /**
+     * A partition saves its state every few MiB, in a further commit. Each second of large units
+     * would have some.
+     */
+    int unitsOfSlice() {
+        return unit == Unit.BULK ? 1 : rate();
+    }
+
     /** Returns the reason why this combination does not exist, or null. */
     @Nullable String absence() {
         return unit == Unit.STAGE && protocol == Protocol.KAFKA
@@ -59,7 +68,7 @@ record Case(Unit unit, Protocol protocol, boolean tls) {
             case RECORD -> protocol == Protocol.NATIVE ? 100 : 50;
             case HANDLED -> protocol == Protocol.NATIVE ? 100 : 25;
             case BATCH -> 25;
-            case TRANSACTION, STAGE -> 10;
+            case TRANSACTION, STAGE, BULK -> 10;
             case IDLE -> 0;
         };
     }

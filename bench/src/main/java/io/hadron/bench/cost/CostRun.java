@@ -65,14 +65,24 @@ public final class CostRun implements AutoCloseable {
     }
 
     /**
-     * Returns the syncs on three nodes for a record that reaches a handler and is acked, at 100
-     * records a second.
+     * Returns the counts of a unit on three nodes, on the native path. Prints the reason for each
+     * missing count.
      *
      * @param script the launcher {@code hadron} of a clone
      */
-    public static double syncsOfHandledRecord(Path script, Path dir) {
+    public static Map<Count, Double> counts(Path script, Path dir, Unit unit) {
         try (CostRun run = start(new Plan(script.resolveSibling("."), dir, 3, 7, false))) {
-            return run.measure(new Case(Unit.HANDLED, Protocol.NATIVE, false)).value(Count.SYNCS);
+            Map<Count, Double> counts = new EnumMap<>(Count.class);
+            run.measure(new Case(unit, Protocol.NATIVE, false))
+                    .counts()
+                    .forEach((count, figure) -> {
+                        if (figure.value() == null) {
+                            System.err.println("  no " + count.title() + ": " + figure.missing());
+                        } else {
+                            counts.put(count, figure.value());
+                        }
+                    });
+            return counts;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -105,7 +115,8 @@ public final class CostRun implements AutoCloseable {
                     work.finish();
                 }
                 Meter meter = new Meter(cluster.nodes(), plan.brief());
-                List<Slice> load = meter.paced(work, subject.rate(), plan.seconds());
+                List<Slice> load =
+                        meter.paced(work, subject.rate(), plan.seconds(), subject.unitsOfSlice());
                 List<Slice> rest = meter.watch(plan.restSlices(), plan.restSlice(), 0);
                 if (!scene.hasMoved()) {
                     return row(subject, load, rest, meter.lateShare());

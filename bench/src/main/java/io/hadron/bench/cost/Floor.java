@@ -21,7 +21,7 @@ record Floor(int requests, int answers, int rounds, int stored, int delivered) {
         boolean pushes = subject.protocol() == Protocol.NATIVE;
         Floor floor =
                 switch (subject.unit()) {
-                    case RECORD, BATCH -> new Floor(1, 1, 1, 1, 0);
+                    case RECORD, BATCH, BULK -> new Floor(1, 1, 1, 1, 0);
                     case HANDLED -> pushes ? new Floor(2, 2, 1, 1, 1) : new Floor(3, 3, 2, 1, 1);
                     case TRANSACTION ->
                             subject.protocol() == Protocol.KAFKA
@@ -40,9 +40,11 @@ record Floor(int requests, int answers, int rounds, int stored, int delivered) {
                 Count.SYNCS,
                 syncs,
                 Count.SYSTEM_CALLS,
-                requests + answers + 4 * rounds * followers + 2 * syncs,
+                requests + answers + 4 * rounds * followers + syncs,
                 Count.WAKES,
                 requests + rounds * followers + syncs,
+                Count.WAKES_OUTSIDE_SYNCS,
+                requests + rounds * followers,
                 Count.KERNEL_COPIES,
                 stored * (1 + 2 * followers + nodes) + delivered,
                 Count.LIBRARY_COPIES,

@@ -32,16 +32,16 @@ final class Meter {
         this.nodes = nodes;
     }
 
-    /** Causes units at a fixed rate, and returns a slice for each second. */
-    List<Slice> paced(Work work, int rate, int seconds) throws Exception {
+    /** Causes units at a fixed rate, and returns a slice for each {@code step} units. */
+    List<Slice> paced(Work work, int rate, int seconds, int step) throws Exception {
         // The first slice must inherit as much unfinished work as the last one leaves.
         cause(work, rate, Math.ceilDiv(rate, 5));
         List<Slice> slices = new ArrayList<>();
         Slice.Reading start = Slice.Reading.of(nodes);
-        while (slices.size() < seconds) {
-            cause(work, rate, rate);
+        while (slices.size() < seconds * rate / step) {
+            cause(work, rate, step);
             Slice.Reading end = Slice.Reading.of(nodes);
-            slices.add(end.since(start, rate));
+            slices.add(end.since(start, step));
             start = end;
         }
         return slices;

@@ -32,12 +32,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 import org.jspecify.annotations.Nullable;
 
-/** Measures Apache Kafka with its own client. Loaded by name. */
+/** Measures Apache Kafka with its own client. Only its load processes can load this class. */
 public final class KafkaDriver implements LoadDriver {
     private static final int IN_FLIGHT_REQUESTS = 5;
     private static final int LEADER_ATTEMPTS = 100;
     private static final long LEADER_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long ADMIN_SECONDS = 30;
+    private static final long ADMIN_SECONDS = 60;
 
     private final LoadSpec spec;
     private final @Nullable String authorities;
@@ -98,6 +98,15 @@ public final class KafkaDriver implements LoadDriver {
 
     @Override
     public Sender sender() {
+        return sender(false);
+    }
+
+    @Override
+    public Sender keyedSender() {
+        return sender(true);
+    }
+
+    private Sender sender(boolean keyed) {
         LoadSpec.Batching batching = spec.batching();
         Map<String, Object> config = client();
         config.put("acks", "all");
@@ -109,7 +118,8 @@ public final class KafkaDriver implements LoadDriver {
         config.put("compression.type", batching.compression());
         return new KafkaSender(
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer()),
-                topic());
+                topic(),
+                keyed);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.hadron.bench.kafka;
 
 import io.hadron.bench.load.Completion;
+import io.hadron.bench.load.Payload;
 import io.hadron.bench.load.Sender;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -12,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class KafkaSender implements Sender {
     private final KafkaProducer<byte[], byte[]> producer;
     private final String topic;
+    private final boolean keyed;
     private @Nullable Forward last;
 
-    KafkaSender(KafkaProducer<byte[], byte[]> producer, String topic) {
+    KafkaSender(KafkaProducer<byte[], byte[]> producer, String topic, boolean keyed) {
+        this.keyed = keyed;
         this.producer = producer;
         this.topic = topic;
     }
@@ -30,7 +33,8 @@ final class KafkaSender implements Sender {
             callback = new Forward(completion);
             last = callback;
         }
-        producer.send(new ProducerRecord<>(topic, value), callback);
+        producer.send(
+                new ProducerRecord<>(topic, keyed ? Payload.key(value) : null, value), callback);
     }
 
     @Override

@@ -62,6 +62,15 @@ public final class HadronDriver implements LoadDriver {
 
     @Override
     public Sender sender() {
+        return sender(false);
+    }
+
+    @Override
+    public Sender keyedSender() {
+        return sender(true);
+    }
+
+    private Sender sender(boolean keyed) {
         LoadSpec.Batching batching = spec.batching();
         PublisherOptions options =
                 PublisherOptions.defaults()
@@ -72,8 +81,8 @@ public final class HadronDriver implements LoadDriver {
                                 Compression.valueOf(
                                         batching.compression().toUpperCase(Locale.ROOT)))
                         .withAcks(Acks.valueOf(batching.acks().toUpperCase(Locale.ROOT)))
-                        .withPartitioner(Partitioner.STICKY);
-        return new HadronSender(client.publisher(spec.target().stream(), options));
+                        .withPartitioner(keyed ? Partitioner.KEY_HASH : Partitioner.STICKY);
+        return new HadronSender(client.publisher(spec.target().stream(), options), keyed);
     }
 
     @Override

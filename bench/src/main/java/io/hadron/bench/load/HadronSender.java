@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** Sends records with a publisher. */
 final class HadronSender implements Sender {
     private final Publisher publisher;
+    private final boolean keyed;
     private @Nullable Callback last;
 
-    HadronSender(Publisher publisher) {
+    HadronSender(Publisher publisher, boolean keyed) {
+        this.keyed = keyed;
         this.publisher = publisher;
     }
 
@@ -23,7 +25,7 @@ final class HadronSender implements Sender {
             callback = new Callback(completion);
             last = callback;
         }
-        publisher.publish(Event.record(null, value), callback);
+        publisher.publish(Event.record(keyed ? Payload.key(value) : null, value), callback);
     }
 
     @Override

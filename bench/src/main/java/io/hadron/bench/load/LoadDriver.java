@@ -14,6 +14,14 @@ public interface LoadDriver extends AutoCloseable {
 
     Sender sender();
 
+    /**
+     * Returns a sender that gives each record its {@link Payload#key}, whose hash picks the
+     * partition.
+     */
+    default Sender keyedSender() {
+        throw new UnsupportedOperationException("keys are not measured with this broker");
+    }
+
     /** Joins a consumer group that starts at the first record. */
     Receiver groupReceiver(String group);
 

@@ -49,6 +49,11 @@ public final class Payload {
         return body;
     }
 
+    /** Returns a key for a value: its sequence number. */
+    public static byte[] key(byte[] value) {
+        return Arrays.copyOf(value, Long.BYTES);
+    }
+
     /** Returns the sequence number in a value. */
     public static long sequence(ByteBuffer value) {
         return value.getLong(value.position());

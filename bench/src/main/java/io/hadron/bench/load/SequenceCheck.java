@@ -27,7 +27,7 @@ public final class SequenceCheck implements RecordSink {
             throw new IllegalArgumentException("too many records to check: " + expected);
         }
         this.expected = expected;
-        seen = new BitSet((int) expected);
+        seen = new BitSet((int) Math.min(expected, 1 << 24));
     }
 
     @Override

@@ -2,60 +2,140 @@ package io.hadron.bench.page;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Measures the missing rounds of rows, and saves each round at once. */
-record Campaign(Results results, Origin origin, Runner runner) {
+/** Measures the missing rounds of the rows of one load, and saves each round at once. */
+record Campaign(Results results, Origin origin, Plan plan, List<Subject> rows) {
     private static final int ATTEMPTS = 2;
 
-    /** Measures one side of a row, or throws. */
+    /** Measures sides. Each method throws if it fails. */
     interface Runner {
-        Run run(Subject subject, boolean peer, int seconds);
+        /**
+         * Does the slow work before the first round, so that the runs of a round are close in time.
+         */
+        default void prepare(Load load, Contender side) {}
+
+        Sample run(Load load, Contender side);
+
+        /** Checks the records of all rounds. */
+        default void finish(Load load, Contender side) {}
     }
 
-    /** Returns false if a side failed twice in a row. The remaining rounds are then left out. */
-    boolean complete(Subject subject, int rounds, int seconds) throws IOException {
-        for (int round = results.of(subject).rounds().size() + 1; round <= rounds; round++) {
-            System.err.printf("%s: round %d of %d%n", subject.id(), round, rounds);
-            boolean peerFirst = round % 2 == 0;
-            List<Run> runs = new ArrayList<>();
-            for (boolean peer :
-                    subject.hasPeer() ? List.of(peerFirst, !peerFirst) : List.of(false)) {
-                Optional<Run> run = attempt(subject, peer, seconds);
-                if (run.isEmpty()) {
+    /** Returns whether a round is missing. */
+    boolean isOpen() {
+        return !open().isEmpty();
+    }
+
+    /**
+     * A side that fails twice in a row is left out. If the row needs that side, its remaining
+     * rounds are left out.
+     */
+    void complete(Runner runner) throws IOException {
+        int saved = results.rounds().size();
+        List<Contender> sides = new ArrayList<>(plan.sides(load()));
+        boolean sound = each(sides, side -> runner.prepare(load(), side));
+        int done = rows.stream().mapToInt(this::done).min().orElseThrow();
+        for (int round = done + 1; sound && round <= plan.rounds(load()); round++) {
+            System.err.printf(
+                    "%s: round %d of %d%n", rows.getFirst().id(), round, plan.rounds(load()));
+            Map<Contender, Sample> samples = new EnumMap<>(Contender.class);
+            sound =
+                    each(
+                            round % 2 == 0 ? sides.reversed() : sides,
+                            side -> samples.put(side, runner.run(load(), side)));
+            if (sound) {
+                save(samples);
+            }
+        }
+        for (Contender side : sides) {
+            try {
+                runner.finish(load(), side);
+            } catch (RuntimeException e) {
+                results.retract(saved, side);
+                fail(rows.getFirst(), side, reason(e));
+            }
+        }
+    }
+
+    /** Removes the sides for which a step fails. Returns false at the first essential one. */
+    private boolean each(List<Contender> sides, Consumer<Contender> step) throws IOException {
+        for (Contender side : List.copyOf(sides)) {
+            if (!attempt(side, step)) {
+                sides.remove(side);
+                if (side.isEssential()) {
                     return false;
                 }
-                runs.add(run.get());
             }
-            results.add(
-                    new Round(subject, seconds, origin, peerFirst ? runs.reversed() : runs, ""));
         }
         return true;
     }
 
     /** A failure stays on the page, even if the next attempt succeeds. */
-    private Optional<Run> attempt(Subject subject, boolean peer, int seconds) throws IOException {
-        String side = peer ? subject.peer : "Hadron";
+    private boolean attempt(Contender side, Consumer<Contender> step) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                Run run = runner.run(subject, peer, seconds);
-                System.err.printf(
-                        "  %s counts with %s %s%n", side, Numbers.text(run.figure()), subject.unit);
-                return Optional.of(run);
+                step.accept(side);
+                return true;
             } catch (RuntimeException e) {
-                String failure = side + ": " + Objects.toString(e.getMessage(), e.toString());
-                System.err.println("  FAILED " + failure);
-                results.add(
-                        new Round(
-                                subject,
-                                seconds,
-                                origin,
-                                List.of(),
-                                failure.lines().findFirst().orElseThrow()));
+                fail(rows.getFirst(), side, reason(e));
             }
         }
-        return Optional.empty();
+        return false;
+    }
+
+    private void save(Map<Contender, Sample> samples) throws IOException {
+        for (Subject row : open()) {
+            List<Run> runs = new ArrayList<>();
+            boolean whole = true;
+            for (var sample : samples.entrySet()) {
+                Contender side = sample.getKey();
+                Optional<Run> run = sample.getValue().run(row, side);
+                if (run.isPresent()) {
+                    runs.add(run.get());
+                    System.err.printf(
+                            "  %s, %s: %s%n",
+                            row.id(), side.title, row.figure.text(run.get().figure()));
+                } else if (side.isEssential()) {
+                    whole = false;
+                    fail(row, side, "no figure for " + row.figure.title);
+                }
+            }
+            if (whole) {
+                results.add(new Round(row, plan.seconds(load()), origin, runs, ""));
+            }
+        }
+    }
+
+    private void fail(Subject row, Contender side, String reason) throws IOException {
+        String failure = side.title + ": " + reason;
+        System.err.println("  FAILED " + failure);
+        results.add(
+                new Round(
+                        row,
+                        plan.seconds(load()),
+                        origin,
+                        List.of(),
+                        failure.lines().findFirst().orElseThrow()));
+    }
+
+    private static String reason(RuntimeException e) {
+        return Objects.toString(e.getMessage(), e.toString());
+    }
+
+    private List<Subject> open() {
+        return rows.stream().filter(row -> done(row) < plan.rounds(load())).toList();
+    }
+
+    private int done(Subject row) {
+        return results.of(row).rounds().size();
+    }
+
+    Load load() {
+        return rows.getFirst().load;
     }
 }

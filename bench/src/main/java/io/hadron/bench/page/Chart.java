@@ -1,19 +1,20 @@
 package io.hadron.bench.page;
 
-import io.hadron.bench.compare.Bar;
 import io.hadron.bench.compare.Samples;
 import java.util.List;
 
-/** Draws each row as two bars from zero: Hadron, and its peer or its target. */
+/** Draws the rates and latencies, with a bar from zero for each side. */
 final class Chart {
     static final String FILE = "chart.svg";
 
     private static final int TOP = 66;
-    private static final int ROW_HEIGHT = 60;
+    private static final int BAR_STEP = 22;
+    private static final int MARGIN = 10;
     private static final int TITLES_X = 20;
-    private static final int BARS_X = 424;
-    private static final int BARS_WIDTH = 220;
-    private static final int VERDICTS_X = 710;
+    private static final int BARS_X = 470;
+    private static final int BARS_WIDTH = 200;
+    private static final int VERDICTS_X = 746;
+    private static final int RIGHT_X = 1040;
 
     private final StringBuilder svg = new StringBuilder();
 
@@ -21,28 +22,35 @@ final class Chart {
 
     static String svg(List<Round> rounds) {
         Chart chart = new Chart();
-        chart.head(Page.isTrial(rounds));
+        List<Standing> rows =
+                Subject.of(Part.SPEED).stream()
+                        .map(subject -> Standing.of(subject, rounds))
+                        .toList();
+        chart.head(Page.isTrial(rounds), TOP + rows.stream().mapToInt(Chart::height).sum() + 4);
         int y = TOP;
-        for (Subject subject : Subject.values()) {
-            chart.row(Standing.of(subject, rounds), y);
-            y += ROW_HEIGHT;
+        for (Standing row : rows) {
+            chart.row(row, y);
+            y += height(row);
         }
         return chart.svg + "</svg>\n";
     }
 
-    private void head(boolean trial) {
-        int height = TOP + ROW_HEIGHT * Subject.values().length + 4;
+    private static int height(Standing row) {
+        return BAR_STEP * Math.max(2, row.sides().size()) + 2 * MARGIN - 4;
+    }
+
+    private void head(boolean trial, int height) {
         svg.append(
                 """
-                <svg xmlns="http://www.w3.org/2000/svg" width="940" height="%1$d" viewBox="0 0 940 %1$d" role="img">
+                <svg xmlns="http://www.w3.org/2000/svg" width="1060" height="%1$d" viewBox="0 0 1060 %1$d" role="img">
                 <title>Hadron against its peers and its targets</title>
                 <style>
                 text{font:14px system-ui,"Segoe UI",Helvetica,Arial,sans-serif;fill:#1f2933}
                 .h{font-weight:600}.s{font-size:12px;fill:#52606d}.r{text-anchor:end}.good{fill:#245a99}.bad{fill:#b3400f}
                 .page{fill:#f8fafc;stroke:#d9e0e7}.hadron{fill:#3d78bd}.peer{fill:#b4bec9}
-                .target{fill:none;stroke:#7b8794;stroke-dasharray:3 3}path{stroke:#d9e0e7}circle{fill:#fff;stroke:#1f2933}
+                .client{fill:#93b7e0}.limit{fill:none;stroke:#7b8794;stroke-dasharray:3 3}path{stroke:#d9e0e7}circle{fill:#fff;stroke:#1f2933}
                 </style>
-                <rect x="0.5" y="0.5" width="939" height="%2$d" rx="10" class="page"/>
+                <rect x="0.5" y="0.5" width="1059" height="%2$d" rx="10" class="page"/>
                 """
                         .formatted(height, height - 1));
         text(
@@ -56,50 +64,68 @@ final class Chart {
                 TITLES_X,
                 50,
                 "s",
-                "On three nodes, Hadron syncs before each ack, and Kafka does not. Bars are medians, dots are runs, and ratios are taken pair by pair.");
+                "Three nodes. Hadron always syncs before the ack. Bars are medians, and dots are runs.");
+        text(VERDICTS_X, 50, "s", "Hadron against this side");
+        text(RIGHT_X, 50, "s r", "target");
     }
 
     private void row(Standing row, int y) {
         Subject subject = row.subject();
-        svg.append("<path d=\"M20 %dh900\"/>\n".formatted(y));
+        svg.append("<path d=\"M20 %dh1020\"/>\n".formatted(y));
         text(TITLES_X, y + 25, "", subject.title);
         text(
                 TITLES_X,
                 y + 45,
                 "s",
-                "%s; %s; %s is better"
-                        .formatted(
-                                subject.nodes == 1 ? "one node" : "three nodes",
-                                subject.unit,
-                                subject.moreIsBetter() ? "more" : "less"));
+                subject.figure.unit
+                        + (subject.moreIsBetter() ? "; more" : "; less")
+                        + " is better");
         if (row.isEmpty()) {
             text(BARS_X, y + 35, "s", "not measured");
             return;
         }
-        Samples hadron = Standing.figures(row.hadron());
-        Samples other =
-                subject.bar instanceof Bar.ValueAtMost(double limit)
-                        ? new Samples(List.of(limit))
-                        : Standing.figures(row.peer());
-        double scale = BARS_WIDTH / Math.max(hadron.sorted().getLast(), other.sorted().getLast());
-        bar(y + 10, "Hadron", "hadron", hadron, scale);
-        String outcome = row.meetsTarget() ? "met" : "missed";
-        if (subject.hasPeer()) {
-            bar(y + 32, subject.peer, "peer", other, scale);
-            text(VERDICTS_X, y + 25, row.isBehind() ? "h bad" : "h good", row.verdict());
-            text(
-                    VERDICTS_X,
-                    y + 45,
-                    row.meetsTarget() ? "s" : "s bad",
-                    Numbers.text(row.ratios().median())
-                            + " ×; target "
-                            + row.target()
-                            + " "
-                            + outcome);
-        } else {
-            bar(y + 32, "target", "target", other, scale);
-            text(VERDICTS_X, y + 35, row.meetsTarget() ? "h good" : "h bad", "target " + outcome);
+        double longest =
+                row.sides().stream()
+                        .mapToDouble(side -> row.figures(side).sorted().getLast())
+                        .max()
+                        .orElseThrow();
+        int top = y + MARGIN;
+        for (Contender side : row.sides()) {
+            bar(
+                    top,
+                    side.title,
+                    style(side),
+                    row.figures(side),
+                    longest == 0 ? 0 : BARS_WIDTH / longest);
+            if (side.isPeer()) {
+                verdict(new Match(row, Contender.HADRON, side), top + 13);
+            }
+            top += BAR_STEP;
         }
+    }
+
+    private static String style(Contender side) {
+        return switch (side) {
+            case HADRON -> "hadron";
+            case KAFKA_CLIENT -> "client";
+            case BARE -> "limit";
+            case KAFKA, KAFKA_SYNC, RABBITMQ, NO_JOURNAL, BEFORE -> "peer";
+        };
+    }
+
+    private void verdict(Match match, int y) {
+        text(
+                VERDICTS_X,
+                y,
+                match.isBehind() ? "s bad" : "s good",
+                Numbers.text(match.ratio()) + " ×, " + match.verdict());
+        match.target()
+                .ifPresent(target ->
+                        text(
+                                RIGHT_X,
+                                y,
+                                target.met() ? "s r" : "s r bad",
+                                target.limit() + (target.met() ? " met" : " missed")));
     }
 
     private void bar(int y, String name, String style, Samples values, double scale) {

@@ -3,32 +3,65 @@ package io.hadron.bench.page;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** A further figure of a run. */
+/** A figure of a run. The names are stored in the results. */
 enum Detail {
-    RATE("records/s"),
-    P50("p50, ms"),
-    P99("p99, ms"),
-    BROKER_CPU("brokers' CPU, %"),
-    CLIENT_CPU("client's CPU, %"),
-    KERNEL_CPU("kernel threads, %"),
-    DISK_WAIT("waiting for the disk, %"),
-    MEMORY("brokers' memory, MiB"),
-    COPIES("written"),
-    DISK_READS("disk reads, MiB/s"),
-    OTHER_LOAD("other load, %"),
-    FAIL_OVER("the other nodes serve the partitions in use"),
-    LONGEST_WRITE("the longest wait for an ack after that"),
-    ALL_OPEN("the killed node has opened all its partitions"),
-    ALL_LED("all partitions have a leader");
+    RATE("rate", "records/s"),
+    P50("p50", "ms"),
+    P99("p99", "ms"),
+    P999("p99.9", "ms"),
+    RECORD_CPU("brokers", "µs a record"),
+    BROKER_CPU("brokers", "% of a core"),
+    COMPILER_CPU("their compilers", "%"),
+    CLIENT_CPU("client", "%"),
+    KERNEL_CPU("kernel threads", "%"),
+    RESTING_CPU("resting clusters", "%"),
+    DISK_WAIT("waiting for the disk", "%"),
+    MEMORY("brokers' memory", "MiB"),
+    COPIES("written", ""),
+    WRITE_BACK("write-back", "s"),
+    DISK_READS("disk reads", "MiB/s"),
+    OTHER_LOAD("other load", "%"),
+    FAIL_OVER("the other nodes serve the partitions in use", "s"),
+    LONGEST_WRITE("the longest wait for an ack after that", "s"),
+    ALL_OPEN("the killed node is ready", "s"),
+    ALL_LED("all partitions are available", "s"),
+    EMPTY_RESTART("a node without instances answers", "s"),
+    FULL_RESTART("a waiting instance answers", "s"),
+    BYTES("payload", "MiB/s"),
+    COLD_READS("cold reads", "MiB/s"),
+    SYNCS("syncs", ""),
+    CALLS("system calls", ""),
+    WAKES("wakes outside syncs", ""),
+    AWAITED_WRITES("awaited writes of RocksDB", ""),
+    DISK_BYTES("disk bytes", ""),
+    NODE_MEMORY("memory of the largest node", "MiB"),
+    CLIENT_MEMORY("client's memory", "KiB"),
+    SERVES("the killed node serves", "s"),
+    DORMANT_WORK("terms and log entries", ""),
+    ADDED_TIME("added time", "s"),
+    DECODED("decoded instances", ""),
+    INSTANCES("instances", ""),
+    WARM_UP("warm-up", "s");
 
-    /** Taken in the counted part of a sustained load. */
+    /** Taken in the counted part of a load. */
     static final Set<Detail> OF_LOADS = EnumSet.range(RATE, OTHER_LOAD);
 
-    static final Set<Detail> OF_RESTART = EnumSet.range(FAIL_OVER, ALL_LED);
+    static final Set<Detail> OF_RESTART = EnumSet.range(FAIL_OVER, FULL_RESTART);
+    static final Set<Detail> MORE_IS_BETTER = EnumSet.of(RATE, BYTES, COLD_READS, INSTANCES);
 
-    final String heading;
+    final String title;
+    final String unit;
 
-    Detail(String heading) {
-        this.heading = heading;
+    Detail(String title, String unit) {
+        this.title = title;
+        this.unit = unit;
+    }
+
+    String heading() {
+        return unit.isEmpty() ? title : title + ", " + unit;
+    }
+
+    String text(double value) {
+        return (Numbers.text(value) + " " + unit).strip();
     }
 }

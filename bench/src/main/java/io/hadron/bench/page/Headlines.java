@@ -2,8 +2,9 @@ package io.hadron.bench.page;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The three figures in the project's README. */
+/** The main figures in the project's README. */
 final class Headlines {
     static final String BEGIN = "<!-- figures of ./hadron bench page -->\n";
     static final String END = "<!-- end of figures -->";
@@ -27,24 +28,39 @@ final class Headlines {
         }
         return readme.substring(0, begin)
                 + BEGIN
+                + "\n| | Hadron, synced | Kafka without sync | Kafka with sync | Hadron with Kafka's client |\n|---|--:|--:|--:|--:|\n"
                 + Subject.HEADLINES.stream()
                         .map(subject -> line(Standing.of(subject, rounds)))
                         .collect(Collectors.joining())
+                + "\n"
                 + readme.substring(end);
     }
 
     private static String line(Standing row) {
-        Subject subject = row.subject();
-        if (row.rounds().size() < subject.rounds()) {
-            return "- " + subject.title + ": not measured.\n";
+        return Stream.of(
+                        Contender.HADRON,
+                        Contender.KAFKA,
+                        Contender.KAFKA_SYNC,
+                        Contender.KAFKA_CLIENT)
+                .map(side -> cell(row, side))
+                .collect(Collectors.joining(" | ", "| " + row.subject().title + " | ", " |\n"));
+    }
+
+    private static String cell(Standing row, Contender side) {
+        if (row.runs(side).size() < row.subject().load.rounds()) {
+            return "not measured";
         }
-        return "- %s: **%s %s**, or %s times %s's. Hadron is %s.\n"
-                .formatted(
-                        subject.title,
-                        Numbers.text(Standing.figures(row.hadron()).median()),
-                        subject.unit,
-                        Numbers.text(row.ratios().median()),
-                        subject.peer,
-                        row.verdict());
+        if (side == Contender.HADRON) {
+            return "**" + row.subject().figure.text(row.figure(side)) + "**";
+        }
+        Match match = new Match(row, Contender.HADRON, side);
+        return Numbers.text(row.figure(side))
+                + (side.isPeer()
+                        ? " (Hadron: "
+                                + Numbers.text(match.ratio())
+                                + " ×, "
+                                + match.verdict()
+                                + ")"
+                        : "");
     }
 }

@@ -26,7 +26,7 @@ record LoadedBroker(Subject subject, Launcher launcher, Path dir) {
      * @param load arguments of {@code bench sustain}, with spaces between them
      * @param settle runs when the load is ready to begin
      */
-    Run run(String load, boolean sync, Runnable settle) {
+    Sample run(String load, boolean sync, Runnable settle) {
         try (Broker broker = launcher.start(dir, sync)) {
             List<String> command = new ArrayList<>(launcher.loadCommand());
             command.addAll(List.of(("sustain " + load).split(" ")));
@@ -34,7 +34,7 @@ record LoadedBroker(Subject subject, Launcher launcher, Path dir) {
             try (Child client = Child.start(command, Map.of(), log())) {
                 await(client, Marker.BEGIN.line());
                 settle.run();
-                Run run = follow(broker, client);
+                Sample run = follow(broker, client);
                 await(client, Marker.DONE.line());
                 return run;
             } finally {
@@ -44,11 +44,11 @@ record LoadedBroker(Subject subject, Launcher launcher, Path dir) {
         }
     }
 
-    private Run follow(Broker broker, Child client) {
+    private Sample follow(Broker broker, Child client) {
         String name = launcher.side() == Side.HADRON ? "Hadron" : launcher.version();
         List<Usage> usages = new ArrayList<>(List.of(Usage.now(broker, client)));
         List<Slice> slices = new ArrayList<>();
-        List<Double> course = new ArrayList<>();
+        List<Map<Detail, Double>> course = new ArrayList<>();
         while (slices.size() < Slice.ALL) {
             client.tell("");
             Slice slice = Json.parse(await(client, "{"), Slice.class);
@@ -60,14 +60,14 @@ record LoadedBroker(Subject subject, Launcher launcher, Path dir) {
                             Usage.now(broker, client));
             slices.add(slice);
             usages.add(span.after());
-            course.add(span.figure(subject));
+            course.add(span.details(broker));
             System.err.printf(
                     "  %s %d/%d: %s %s; %.1f GB of disk free; other load %.0f %%%n",
                     name,
                     slices.size(),
                     Slice.ALL,
-                    Numbers.text(course.getLast()),
-                    subject.unit,
+                    Numbers.text(course.getLast().getOrDefault(subject.figure, 0.0)),
+                    subject.figure.unit,
                     dir.toFile().getUsableSpace() / 1e9,
                     span.otherLoad());
         }
@@ -77,12 +77,7 @@ record LoadedBroker(Subject subject, Launcher launcher, Path dir) {
                         slices.getLast().counted(),
                         usages.get(Slice.WARM_UP),
                         usages.getLast());
-        Run run =
-                new Run(
-                        name,
-                        counted.figure(subject),
-                        course,
-                        counted.details(subject, broker.residentMib()));
+        Sample run = new Sample(name, counted.details(broker), course);
         client.tell("");
         return run;
     }

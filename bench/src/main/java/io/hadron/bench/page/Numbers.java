@@ -11,25 +11,36 @@ import java.util.function.Function;
 final class Numbers {
     private Numbers() {}
 
-    /** Rounds to the four digits that are stored. */
+    /** Rounds to the four digits that are stored. Whole numbers stay exact. */
     static double rounded(double value) {
-        return BigDecimal.valueOf(value).round(new MathContext(4)).doubleValue();
+        return value == Math.rint(value)
+                ? value
+                : BigDecimal.valueOf(value).round(new MathContext(4)).doubleValue();
     }
 
     static String text(double value) {
+        if (!Double.isFinite(value)) {
+            return "n/a";
+        }
+        if (value > 0 && value < 0.01) {
+            return BigDecimal.valueOf(value).round(new MathContext(1)).toPlainString();
+        }
         return String.format(
                 Locale.ROOT,
                 value >= 100 || value == 0 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f",
                 value);
     }
 
-    /** Returns the median, with the range if there are several values. */
-    static String withRange(Samples samples) {
-        List<Double> all = samples.sorted();
-        return text(samples.median())
-                + (all.size() < 2
-                        ? ""
-                        : " (" + text(all.getFirst()) + " to " + text(all.getLast()) + ")");
+    /** Returns the number that {@link #text} shows. */
+    static double shown(double value) {
+        return Double.isFinite(value) ? Double.parseDouble(text(value).replace(",", "")) : value;
+    }
+
+    /** Prints a limit without trailing zeros. */
+    static String plain(double value) {
+        return value >= 100
+                ? text(value)
+                : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
     static <T> Samples samples(List<T> items, Function<T, Double> value) {

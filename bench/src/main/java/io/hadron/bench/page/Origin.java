@@ -40,7 +40,7 @@ record Origin(String date, String commit, String machine, boolean startCache, bo
         return found == null ? Stream.empty() : Stream.of(found);
     }
 
-    private static String commit(Path home) {
+    static String commit(Path home) {
         if (!Files.exists(home.resolve(".git"))) {
             return "unknown";
         }

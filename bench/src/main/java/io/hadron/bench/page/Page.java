@@ -1,28 +1,17 @@
 package io.hadron.bench.page;
 
-import io.hadron.bench.compare.Rest;
 import io.hadron.bench.compare.Samples;
-import io.hadron.bench.sustain.Slice;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the page of benchmarks. */
 final class Page {
-    /** A side that gains more percent than this in the last fifth is not warm. */
-    private static final double WARMING = 5;
-
     private final List<Round> rounds;
-    private final List<Standing> rows;
-    private final List<Standing> compared;
     private final StringBuilder text = new StringBuilder();
 
     Page(List<Round> rounds) {
         this.rounds = rounds;
-        rows = Stream.of(Subject.values()).map(subject -> Standing.of(subject, rounds)).toList();
-        compared = rows.stream().filter(row -> row.subject().hasPeer() && !row.isEmpty()).toList();
     }
 
     static boolean isTrial(List<Round> rounds) {
@@ -39,18 +28,19 @@ final class Page {
         text.append(
                 """
                 `./hadron bench page` measures these rows, keeps the [results](results.ndjson), and writes this page. All brokers and
-                clients share one machine. On three nodes, **Hadron syncs before each ack, and Kafka does not**. The [method](method.md)
-                has each load, and what favours either side.
+                clients share one machine. On three nodes, **Hadron always syncs before the ack**. Kafka runs without a sync, which
+                is its default, and with one. The [method](method.md) has each load, and what favours either side.
 
-                ![The figures of the table below, as bars](chart.svg)
+                ![The rates and latencies of the table below, as bars](chart.svg)
 
+                Figures are medians. A ratio is Hadron's figure divided by the peer's, and the range behind it is that of the single
+                pairs. A row without a range was measured once. CPU leaves out the JVM's compilers, which are
+                [listed apart](#other-figures-of-the-same-loads).
                 """);
-        summary();
+        Stream.of(Part.values()).forEach(this::summary);
         doubts();
-        if (!compared.isEmpty()) {
-            courses();
-            details();
-        }
+        courses();
+        details();
         restart();
         origins();
         text.append(
@@ -70,74 +60,58 @@ final class Page {
         return text.toString();
     }
 
-    private void summary() {
+    private void summary(Part part) {
+        List<Standing> rows =
+                Subject.of(part).stream().map(subject -> Standing.of(subject, rounds)).toList();
+        boolean compared = rows.stream().anyMatch(row -> !row.matches().isEmpty());
+        text.append("\n## ").append(part.title).append("\n\n");
         text.append(
-                "| row | load | nodes | Hadron | peer | ratio | Hadron is | target |\n|---|---|--:|--:|--:|---|---|---|\n");
+                compared
+                        ? "| row | load | Hadron | peer | ratio | Hadron is | target |\n|---|---|--:|--:|---|---|---|\n"
+                        : "| row | load | Hadron | target |\n|---|---|--:|---|\n");
         for (Standing row : rows) {
-            Subject subject = row.subject();
-            cells(
-                    name(subject),
-                    subject.title,
-                    Integer.toString(subject.nodes),
-                    row.isEmpty() ? "not measured" : median(row.hadron()) + " " + subject.unit);
-            if (compared.contains(row)) {
+            cells(row.name(), row.subject().title);
+            List<Match> matches = row.matches();
+            if (matches.isEmpty()) {
                 cells(
-                        subject.peer + ": " + median(row.peer()),
-                        Numbers.withRange(row.ratios()),
-                        row.isBehind() ? "**" + row.verdict() + "**" : row.verdict());
-            } else {
-                cells(subject.peer, "", "");
+                        row.isEmpty()
+                                ? "not measured"
+                                : row.subject().figure.text(row.figure(Contender.HADRON)));
+                if (compared) {
+                    cells("", "", "");
+                }
+                lastCell(
+                        row.target()
+                                .map(row.isEmpty() ? Target::limit : Target::markdown)
+                                .orElse(""));
             }
-            lastCell(
-                    row.target()
-                            + (row.isEmpty() ? "" : row.meetsTarget() ? ": met" : ": **missed**"));
+            for (int i = 0; i < matches.size(); i++) {
+                if (i > 0) {
+                    cells(
+                            "",
+                            matches.get(i).own() == Contender.HADRON ? "" : "with Kafka's client");
+                }
+                match(matches.get(i));
+            }
         }
-        text.append(
-                """
+    }
 
-                Figures are medians. A ratio is Hadron's figure divided by the peer's in the same pair, with the range of all pairs.
-                The first three rows have three pairs. A row without a range was measured once.
-                """);
+    private void match(Match match) {
+        Standing row = match.row();
+        cells(
+                row.subject().figure.text(row.figure(match.own())),
+                match.peer().title + ": " + Numbers.text(row.figure(match.peer())),
+                match.ratioWithRange(),
+                match.isBehind() ? "**" + match.verdict() + "**" : match.verdict());
+        lastCell(match.target().or(row::target).map(Target::markdown).orElse(""));
     }
 
     private void doubts() {
-        List<String> doubts = new ArrayList<>();
-        for (Standing row : compared) {
-            Subject subject = row.subject();
-            if (row.rounds().size() < subject.rounds()) {
-                doubts.add(
-                        "%s has only %d of %d pairs."
-                                .formatted(name(subject), row.rounds().size(), subject.rounds()));
-            }
-            for (List<Run> side : List.of(row.hadron(), row.peer())) {
-                String who = name(subject) + ": " + side.getFirst().broker();
-                if (isWarming(subject, side)) {
-                    doubts.add(who + " is not warm at the end of its load.");
-                }
-                long disturbed =
-                        detail(side, Detail.OTHER_LOAD).sorted().stream()
-                                .filter(percent -> percent > 100 * Rest.FOREIGN_SHARE)
-                                .count();
-                if (disturbed > 0) {
-                    doubts.add(
-                            "%s lost more than %.0f %% of the machine to other load in %d of %d runs."
-                                    .formatted(
-                                            who, 100 * Rest.FOREIGN_SHARE, disturbed, side.size()));
-                }
-            }
-        }
-        rounds.stream()
-                .filter(round -> !round.failure().isEmpty())
-                .forEach(round ->
-                        doubts.add(name(round.row()) + ": an attempt failed. " + round.failure()));
+        List<String> doubts = Doubts.of(rounds);
         if (!doubts.isEmpty()) {
             text.append("\n## Reasons for doubt\n\n");
             doubts.forEach(doubt -> text.append("- ").append(doubt).append('\n'));
         }
-    }
-
-    private static boolean isWarming(Subject subject, List<Run> side) {
-        return Numbers.samples(side, run -> run.lastGain(subject)).median() > WARMING;
     }
 
     private void courses() {
@@ -146,38 +120,26 @@ final class Page {
 
                 ## Warm-up
 
-                Both sides are loaded for the same time. The table has the row's figure for each fifth of that time, and the last two
-                fifths count. A side is still getting faster if its last fifth gains more than 5 % on the fourth, in the median.
+                The table has the figures of each side in the order of time: its turns, or the fifths of a load without a break. A side
+                is still getting faster if its last figure is its best, and gains more than 5 % on the one before.
 
-                | row | side | load; counted | 1 | 2 | 3 | 4 | 5 | last gain of each run, % | still getting faster |
-                |---|---|---|--:|--:|--:|--:|--:|---|---|
+                | row | length of a run | figures |
+                |---|--:|---|
                 """);
-        for (Standing row : compared) {
-            Subject subject = row.subject();
-            int seconds = row.rounds().getFirst().seconds();
-            for (List<Run> side : List.of(row.hadron(), row.peer())) {
-                cells(
-                        name(subject),
-                        side.getFirst().broker(),
-                        seconds
-                                + " s; "
-                                + seconds * (Slice.ALL - Slice.WARM_UP) / Slice.ALL
-                                + " s");
-                IntStream.range(0, Slice.ALL)
-                        .forEach(i ->
-                                cells(
-                                        Numbers.text(
-                                                Numbers.samples(side, run -> run.course().get(i))
-                                                        .median())));
-                cells(
-                        side.stream()
-                                .map(run -> run.lastGain(subject))
-                                .map(gain ->
-                                        Double.isFinite(gain)
-                                                ? "%+d".formatted(Math.round(gain))
-                                                : "stalled")
-                                .collect(Collectors.joining(", ")));
-                lastCell(isWarming(subject, side) ? "**yes**" : "no");
+        for (Subject subject : Subject.values()) {
+            Standing row = Standing.of(subject, rounds);
+            if (!row.isEmpty() && row.course(Contender.HADRON).size() > 1) {
+                int seconds = row.rounds().getFirst().seconds();
+                cells(row.name(), seconds == 0 ? "" : seconds + " s");
+                lastCell(
+                        row.sides().stream()
+                                .map(side ->
+                                        side.title
+                                                + ": "
+                                                + row.course(side).stream()
+                                                        .map(Numbers::text)
+                                                        .collect(Collectors.joining(" → ")))
+                                .collect(Collectors.joining("; ")));
             }
         }
     }
@@ -188,34 +150,46 @@ final class Page {
 
                 ## Other figures of the same loads
 
-                CPU and waiting are in percent of one core, and other load in percent of the machine. *Written* is the bytes that the least busy node
-                wrote to files for each acknowledged byte: less than 1 means that a replica fell behind.
+                Processor time and waiting are in percent of one core, and other load in percent of the machine. *Written* is the bytes
+                that the least busy node wrote to files for each acknowledged byte: less than 1 means that a replica fell behind.
+                *Write-back* is the time that the disk needed after a turn.
 
                 """);
         cells("row", "side");
-        Detail.OF_LOADS.forEach(detail -> cells(detail.heading));
+        Detail.OF_LOADS.forEach(detail -> cells(detail.heading()));
         text.append("|\n|---|---|").append("--:|".repeat(Detail.OF_LOADS.size())).append('\n');
-        for (Standing row : compared) {
-            for (List<Run> side : List.of(row.hadron(), row.peer())) {
-                cells(name(row.subject()), side.getFirst().broker());
-                for (Detail detail : Detail.OF_LOADS) {
-                    Samples values = detail(side, detail);
-                    cells(values.isEmpty() ? "" : Numbers.text(values.median()));
+        for (Standing row : Standing.ofLoads(rounds)) {
+            for (Contender side : row.sides()) {
+                if (!row.detail(side, Detail.BROKER_CPU).isEmpty()) {
+                    cells(row.name(), side.title);
+                    for (Detail detail : Detail.OF_LOADS) {
+                        Samples values = row.detail(side, detail);
+                        cells(values.isEmpty() ? "" : Numbers.text(values.median()));
+                    }
+                    text.append("|\n");
                 }
-                text.append("|\n");
             }
         }
     }
 
     private void restart() {
-        List<Run> runs = Standing.of(Subject.RESTART, rounds).hadron();
-        if (runs.isEmpty()) {
+        List<Standing> rows =
+                Standing.ofLoads(rounds).stream()
+                        .filter(row -> row.subject().load.part == Part.RESTARTS)
+                        .toList();
+        if (rows.isEmpty()) {
             return;
         }
-        text.append("\n## After the kill\n\n| step | s |\n|---|--:|\n");
-        for (Detail detail : Detail.OF_RESTART) {
-            cells(detail.heading);
-            lastCell(Numbers.text(detail(runs, detail).median()));
+        text.append("\n## After the kill\n\n| row | side | step | s |\n|---|---|---|--:|\n");
+        for (Standing row : rows) {
+            for (Contender side : row.sides()) {
+                for (Detail detail : Detail.OF_RESTART) {
+                    if (!row.detail(side, detail).isEmpty()) {
+                        cells(row.name(), side.title, detail.title);
+                        lastCell(Numbers.text(row.detail(side, detail).median()));
+                    }
+                }
+            }
         }
         text.append(
                 "\nThe row `restart` ends when the killed node itself serves the partitions in use. The others hold no records.\n");
@@ -226,7 +200,7 @@ final class Page {
             return;
         }
         text.append(
-                "\n## Commit and machine\n\n| rows | date | commit | machine | Hadron's start cache |\n|---|---|---|---|---|\n");
+                "\n## Commit and machine\n\n| rows | date | commit | peers | machine | Hadron's start cache |\n|---|---|---|---|---|---|\n");
         for (Origin origin : rounds.stream().map(Round::origin).distinct().toList()) {
             cells(
                     rounds.stream()
@@ -236,20 +210,21 @@ final class Page {
                             .collect(Collectors.joining(", ")),
                     origin.date(),
                     "`" + origin.commit() + "`",
+                    peers(origin),
                     origin.machine());
             lastCell(origin.startCache() ? "on" : "off");
         }
     }
 
-    private static Samples detail(List<Run> side, Detail detail) {
-        return new Samples(
-                side.stream()
-                        .flatMap(run -> Stream.ofNullable(run.details().get(detail)))
-                        .toList());
-    }
-
-    private static String median(List<Run> side) {
-        return Numbers.text(Standing.figures(side).median());
+    private String peers(Origin origin) {
+        return rounds.stream()
+                .filter(round -> round.origin().equals(origin))
+                .flatMap(round -> round.runs().stream())
+                .filter(run -> run.side() != Contender.BARE)
+                .map(Run::broker)
+                .filter(name -> !name.equals("Hadron"))
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     private static String name(Subject subject) {

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,12 +24,13 @@ import picocli.CommandLine.Spec;
         name = "page",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures Hadron against Kafka, RabbitMQ and its targets, for about two hours.",
-            "Saves the results after each pair, and writes docs/benchmarks/README.md, its chart, and the three figures of the README.",
+            "Measures Hadron against Kafka, RabbitMQ and its targets, for over an hour. The part speed takes 20 minutes.",
+            "Saves the results after each pair, and writes docs/benchmarks/README.md, its chart, and the figures of the README.",
             "Exits with 0 if no attempt failed, whether or not the targets are met."
         })
 public final class PageCommand implements Callable<Integer> {
     private static final long NEEDED_GB = 15;
+    private static final long SPEED_GB = 50;
     private static final String HARMLESS_VARIABLES =
             "HADRON_(NO_BUILD|NO_AOT|JAVA_HOME|URL|TEST_.*)";
 
@@ -36,8 +39,39 @@ public final class PageCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "ROW",
             description =
-                    "Measure only these rows: throughput, handler, latency, consume, idle, syncs, memory, restart.")
+                    "Measure only these rows, in upper or lower case: ${COMPLETION-CANDIDATES}.")
     List<Subject> only = new ArrayList<>();
+
+    @Option(
+            names = "--part",
+            split = ",",
+            paramLabel = "PART",
+            description =
+                    "Measure the rows of these parts: speed, journal, counts, restarts, other.")
+    List<Part> parts = new ArrayList<>();
+
+    @Option(
+            names = "--slice",
+            paramLabel = "SECONDS",
+            description =
+                    "Length of each turn in the parts speed and journal (2 to 10, by the row).")
+    @Nullable Integer slice;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            description =
+                    "Load on Kafka before its first turn ("
+                            + Plan.WARM_UP
+                            + "). Hadron gets three fifths of it, and a quarter in the part journal.")
+    @Nullable Integer warmUp;
+
+    @Option(
+            names = "--before",
+            paramLabel = "LAUNCHER",
+            description =
+                    "The script hadron of another build, which joins the part journal and the row restart.")
+    @Nullable Path before;
 
     @Option(names = "--anew", description = "Drop the saved results of the rows first.")
     boolean anew;
@@ -55,13 +89,14 @@ public final class PageCommand implements Callable<Integer> {
     @Option(
             names = "--pairs",
             description =
-                    "Pairs of each row that has a peer (3 for throughput, handler and latency; otherwise, and in a trial, 1).")
+                    "Pairs of each row that has a peer (3 in the parts speed and journal; otherwise, and in a trial, 1).")
     @Nullable Integer pairs;
 
     @Option(
             names = "--trial",
             paramLabel = "SECONDS",
-            description = "Load each side only this long, and mark the page as a trial.")
+            description =
+                    "Load each side only this long, or a fifth of it in a turn, and mark the page as a trial.")
     @Nullable Integer trial;
 
     @Option(
@@ -73,7 +108,7 @@ public final class PageCommand implements Callable<Integer> {
     @Option(
             names = "--work-dir",
             description =
-                    "Directory for the brokers' data, with 15 GB free (default: a temporary directory).")
+                    "Directory for the brokers' data, with 15 GB free, or 50 GB for the row rate (default: a temporary directory).")
     Path workDir = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Mixin FormOption output = new FormOption();
@@ -88,6 +123,13 @@ public final class PageCommand implements Callable<Integer> {
                 "give only one of --anew, --continue and --draw");
         require(pairs == null || pairs >= 1, "--pairs must be at least 1");
         require(trial == null || (trial >= 5 && trial <= 300), "--trial must be 5 to 300 seconds");
+        require(slice == null || (slice >= 1 && slice <= 300), "--slice must be 1 to 300 seconds");
+        require(
+                warmUp == null || (warmUp >= 1 && warmUp <= 3600),
+                "--warm-up must be 1 to 3600 seconds");
+        require(
+                before == null || (Files.isRegularFile(before) && Files.isExecutable(before)),
+                "--before must name the script hadron of another build");
         Path manual = home.resolve("docs/benchmarks");
         Path target =
                 dir != null ? dir : trial == null ? manual : home.resolve("target/bench-trial");
@@ -111,7 +153,12 @@ public final class PageCommand implements Callable<Integer> {
 
     private boolean measure(Results results) throws IOException {
         List<Subject> rows =
-                only.isEmpty() ? List.of(Subject.values()) : only.stream().distinct().toList();
+                Stream.of(Subject.values())
+                        .filter(row ->
+                                (only.isEmpty() && parts.isEmpty())
+                                        || only.contains(row)
+                                        || parts.contains(row.load.part))
+                        .toList();
         check(results, rows);
         Path work = Files.createTempDirectory(workDir, "hadron-page").toRealPath();
         try (Workspace workspace =
@@ -119,26 +166,34 @@ public final class PageCommand implements Callable<Integer> {
                         work,
                         home.resolve("target/bench-failures"),
                         work.toFile()::getUsableSpace)) {
-            Loads loads = new Loads(home, workspace, trial != null);
+            Loads loads = new Loads(home, workspace, plan());
             // A missing peer must show before the first hour is spent.
-            rows.stream()
-                    .filter(Subject::hasPeer)
-                    .map(row -> loads.peer(row).version())
-                    .distinct()
-                    .forEach(version -> System.err.println("peer: " + version));
-            Campaign campaign =
-                    new Campaign(results, Origin.look(home, work, trial != null), loads);
+            Stream.of(Contender.KAFKA, Contender.RABBITMQ)
+                    .filter(peer -> rows.stream().anyMatch(row -> row.load.sides.contains(peer)))
+                    .forEach(peer -> System.err.println("peer: " + loads.launcher(peer).version()));
+            Origin origin = Origin.look(home, work, trial != null);
             results.drop(resume ? List.of() : rows);
             int earlier = results.rounds().size();
-            for (int i = 0; i < rows.size(); i++) {
-                Subject row = rows.get(i);
-                System.err.printf(
-                        "row %d of %d; %d min of loads remain%n",
-                        i + 1, rows.size(), minutes(results, rows.subList(i, rows.size())));
-                if (!campaign.complete(row, rounds(row), seconds(row))) {
-                    System.err.println(
-                            row.id()
-                                    + " is incomplete; mend the cause, and run again with --continue");
+            for (Part part : Part.values()) {
+                List<Campaign> campaigns =
+                        Stream.of(Load.values())
+                                .filter(load -> load.part == part)
+                                .map(load ->
+                                        new Campaign(
+                                                results,
+                                                origin,
+                                                plan(),
+                                                rows.stream()
+                                                        .filter(row -> row.load == load)
+                                                        .toList()))
+                                .filter(Campaign::isOpen)
+                                .toList();
+                if (part.takesTurns()) {
+                    try (Turns turns = new Turns(home, workspace, plan(), part)) {
+                        complete(campaigns, turns);
+                    }
+                } else {
+                    complete(campaigns, loads);
                 }
             }
             return results.rounds().stream()
@@ -155,7 +210,7 @@ public final class PageCommand implements Callable<Integer> {
                         round.row().id()
                                 + " has saved results; add --continue to keep them, or --anew to drop them");
                 require(
-                        round.seconds() == seconds(round.row())
+                        round.seconds() == plan().seconds(round.row().load)
                                 && round.origin().trial() == (trial != null),
                         round.row().id() + " was measured with other times; use --anew");
             }
@@ -167,36 +222,45 @@ public final class PageCommand implements Callable<Integer> {
                             || name.matches(HARMLESS_VARIABLES),
                     name + " could change the measured nodes; unset it");
         }
+        long neededGb = trial == null && rows.contains(Subject.RATE) ? SPEED_GB : NEEDED_GB;
         var disk = Files.getFileStore(Files.createDirectories(workDir));
         require(
                 !disk.type().equals("tmpfs"),
                 workDir
                         + " is in memory, where a sync costs nothing; choose a --work-dir on a disk");
         require(
-                disk.getUsableSpace() >= NEEDED_GB * Workspace.GB,
+                disk.getUsableSpace() >= neededGb * Workspace.GB,
                 workDir
                         + " has less than "
-                        + NEEDED_GB
+                        + neededGb
                         + " GB free; make room, or choose another --work-dir");
     }
 
-    private int minutes(Results results, List<Subject> rows) {
-        return rows.stream()
-                        .mapToInt(row ->
-                                2
-                                        * seconds(row)
-                                        * Math.max(
-                                                0, rounds(row) - results.of(row).rounds().size()))
-                        .sum()
-                / 60;
+    private static void complete(List<Campaign> campaigns, Campaign.Runner runner)
+            throws IOException {
+        long start = System.nanoTime();
+        for (int i = 0; i < campaigns.size(); i++) {
+            Campaign campaign = campaigns.get(i);
+            String names =
+                    campaign.rows().stream().map(Subject::id).collect(Collectors.joining(", "));
+            System.err.printf(
+                    "load %d of %d, after %.0f s: %s%n",
+                    i + 1, campaigns.size(), (System.nanoTime() - start) / 1e9, names);
+            campaign.complete(runner);
+            if (campaign.isOpen()) {
+                System.err.println(
+                        names + ": incomplete; mend the cause, and run again with --continue");
+            }
+        }
     }
 
-    private int rounds(Subject row) {
-        return row.hasPeer() && pairs != null ? pairs : trial == null ? row.rounds() : 1;
-    }
-
-    private int seconds(Subject row) {
-        return row.hasPeer() && trial != null ? trial : row.seconds;
+    private Plan plan() {
+        return new Plan(
+                Objects.requireNonNullElse(pairs, 0),
+                Objects.requireNonNullElse(slice, 0),
+                warmUp != null ? warmUp : Objects.requireNonNullElse(trial, Plan.WARM_UP),
+                Objects.requireNonNullElse(trial, 0),
+                before == null ? null : before.toAbsolutePath());
     }
 
     private void require(boolean fine, String problem) {

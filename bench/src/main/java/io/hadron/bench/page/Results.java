@@ -23,7 +23,7 @@ final class Results {
     /**
      * Reads the results in a directory, if there are any.
      *
-     * @param readme the file that repeats three figures; null = none
+     * @param readme the file that repeats the main figures; null = none
      */
     Results(Path dir, @Nullable Path readme) throws IOException {
         this.dir = dir;
@@ -62,6 +62,14 @@ final class Results {
 
     void drop(Collection<Subject> subjects) throws IOException {
         rounds.removeIf(round -> subjects.contains(round.row()));
+        save();
+    }
+
+    /** Takes back the figures of a side whose records were wrong, from this line on. */
+    void retract(int from, Contender side) throws IOException {
+        List<Round> latest = rounds.subList(from, rounds.size());
+        latest.removeIf(round -> side.isEssential() && round.failure().isEmpty());
+        latest.replaceAll(round -> round.without(side));
         save();
     }
 

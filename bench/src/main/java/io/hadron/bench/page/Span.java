@@ -1,5 +1,7 @@
 package io.hadron.bench.page;
 
+import io.hadron.bench.compare.Broker;
+import io.hadron.bench.compare.ProcessStat;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.sustain.Slice;
 import java.util.List;
@@ -8,40 +10,49 @@ import java.util.TreeMap;
 
 /** Some slices of a load in a row, with the usage before and after them. */
 record Span(List<Slice> slices, Latency latency, Usage before, Usage after) {
-    private static final double RECORD_BYTES = 1 << 10;
+    static final int RECORD_BYTES = 1 << 10;
+
     private static final double MIB = 1 << 20;
 
     /** The resolution of processor times. */
     private static final double TICK_SECONDS = 0.01;
 
-    double figure(Subject subject) {
-        return switch (subject) {
-            case THROUGHPUT, CONSUME -> rate() * RECORD_BYTES / MIB;
-            case HANDLER -> records() == 0 ? 0 : brokerCpu() * 1e6 / records();
-            case LATENCY -> latency.p50();
-            case IDLE -> percent(brokerCpu());
-            case SYNCS, MEMORY, RESTART ->
-                    throw new IllegalArgumentException(subject.id() + " has no sustained load");
-        };
+    static double mib(double records) {
+        return records * RECORD_BYTES / MIB;
     }
 
-    Map<Detail, Double> details(Subject subject, double residentMib) {
+    Map<Detail, Double> details(Broker broker) {
         Map<Detail, Double> all = new TreeMap<>();
-        if (records() > 0) {
-            all.put(Detail.RATE, rate());
+        double records = slices.stream().mapToDouble(Slice::records).sum();
+        double compiler = after.compilerCpuSince(before);
+        double cpu = Math.max(TICK_SECONDS, after.brokerCpu() - before.brokerCpu() - compiler);
+        if (records > 0) {
+            double rate = records / slices.stream().mapToDouble(Slice::seconds).sum();
+            all.put(Detail.RATE, rate);
+            all.put(Detail.BYTES, mib(rate));
+            all.put(Detail.RECORD_CPU, cpu * 1e6 / records);
         }
         if (latency.max() > 0) {
             all.put(Detail.P50, latency.p50());
             all.put(Detail.P99, latency.p99());
+            all.put(Detail.P999, latency.p999());
+            all.put(Detail.COPIES, after.writtenSince(before).getMin() / (records * RECORD_BYTES));
+            all.put(
+                    Detail.DISK_BYTES,
+                    after.writtenSince(before).getAverage() / (records * RECORD_BYTES));
         }
-        if (subject == Subject.THROUGHPUT) {
-            all.put(Detail.COPIES, after.leastWrittenSince(before) / (records() * RECORD_BYTES));
-        }
-        all.put(Detail.BROKER_CPU, percent(brokerCpu()));
+        all.put(Detail.BROKER_CPU, percent(cpu));
+        all.put(Detail.COMPILER_CPU, percent(compiler));
         all.put(Detail.CLIENT_CPU, percent(after.clientCpu() - before.clientCpu()));
         all.put(Detail.KERNEL_CPU, percent(after.kernelCpuSince(before)));
         all.put(Detail.DISK_WAIT, percent(after.diskWait() - before.diskWait()));
-        all.put(Detail.MEMORY, residentMib);
+        all.put(Detail.MEMORY, broker.residentMib());
+        all.put(
+                Detail.NODE_MEMORY,
+                broker.nodes().stream()
+                        .mapToDouble(node -> ProcessStat.residentMib(node.pid()))
+                        .max()
+                        .orElseThrow());
         all.put(
                 Detail.DISK_READS,
                 (after.read() - before.read()) / MIB / after.secondsSince(before));
@@ -53,19 +64,7 @@ record Span(List<Slice> slices, Latency latency, Usage before, Usage after) {
         return 100 * after.others().shareSince(before.others());
     }
 
-    private long records() {
-        return slices.stream().mapToLong(Slice::records).sum();
-    }
-
-    private double rate() {
-        return records() / slices.stream().mapToDouble(Slice::seconds).sum();
-    }
-
-    private double brokerCpu() {
-        return Math.max(TICK_SECONDS, after.brokerCpu() - before.brokerCpu());
-    }
-
-    private double percent(double cpuSeconds) {
+    double percent(double cpuSeconds) {
         return 100 * cpuSeconds / after.secondsSince(before);
     }
 }

@@ -1,11 +1,15 @@
 package io.hadron.bench.page;
 
-import io.hadron.bench.compare.Bar;
 import io.hadron.bench.compare.Samples;
-import java.math.BigDecimal;
+import io.hadron.bench.sustain.Slice;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The successful rounds of a row, and the verdicts that follow from them. */
+/** The successful rounds of a row. */
 record Standing(Subject subject, List<Round> rounds) {
     static Standing of(Subject subject, List<Round> all) {
         return new Standing(
@@ -15,61 +19,72 @@ record Standing(Subject subject, List<Round> rounds) {
                         .toList());
     }
 
+    /** Returns the first measured row of each load. The other rows have the same details. */
+    static List<Standing> ofLoads(List<Round> all) {
+        Map<Load, Standing> first = new LinkedHashMap<>();
+        Stream.of(Subject.values())
+                .map(subject -> of(subject, all))
+                .filter(row -> !row.isEmpty())
+                .forEach(row -> first.putIfAbsent(row.subject.load, row));
+        return List.copyOf(first.values());
+    }
+
     boolean isEmpty() {
         return rounds.isEmpty();
     }
 
-    List<Run> hadron() {
-        return rounds.stream().map(round -> round.runs().getFirst()).toList();
+    String name() {
+        return "`" + subject.id() + "`";
     }
 
-    List<Run> peer() {
-        return rounds.stream().map(round -> round.runs().get(1)).toList();
+    /** Returns the sides that have results. */
+    List<Contender> sides() {
+        return Stream.of(Contender.values()).filter(side -> !runs(side).isEmpty()).toList();
     }
 
-    static Samples figures(List<Run> runs) {
-        return Numbers.samples(runs, Run::figure);
+    List<Run> runs(Contender side) {
+        return rounds.stream().flatMap(round -> round.run(side).stream()).toList();
     }
 
-    /** Each ratio is taken within a pair, since the speed of a machine drifts. */
-    Samples ratios() {
-        return Numbers.samples(
-                rounds, round -> round.runs().getFirst().figure() / round.runs().get(1).figure());
+    Samples figures(Contender side) {
+        return Numbers.samples(runs(side), Run::figure);
     }
 
-    boolean meetsTarget() {
-        return subject.bar.holds((subject.hasPeer() ? ratios() : figures(hadron())).median(), 1);
+    /** Returns the median, as the page shows it. */
+    double figure(Contender side) {
+        return Numbers.shown(figures(side).median());
     }
 
-    boolean isBehind() {
-        return lead(ratios().median()) < 0;
+    Samples detail(Contender side, Detail detail) {
+        return new Samples(
+                runs(side).stream()
+                        .flatMap(run -> Stream.ofNullable(run.details().get(detail)))
+                        .toList());
     }
 
-    /** Returns ahead, level or behind, with the number of such pairs if the pairs disagree. */
-    String verdict() {
-        int lead = lead(ratios().median());
-        long agreeing = ratios().sorted().stream().filter(ratio -> lead(ratio) == lead).count();
-        return (lead > 0 ? "ahead" : lead < 0 ? "behind" : "level")
-                + (agreeing == rounds.size()
-                        ? ""
-                        : " in " + agreeing + " of " + rounds.size() + " pairs");
+    /** Returns the figures in the order of time: the fifths of a long load, or else the turns. */
+    List<Double> course(Contender side) {
+        List<Run> runs = runs(side);
+        if (runs.stream().anyMatch(run -> run.course().size() != Slice.ALL)) {
+            return runs.stream().map(Run::figure).toList();
+        }
+        return IntStream.range(0, Slice.ALL)
+                .mapToObj(i -> Numbers.samples(runs, run -> run.course().get(i)).median())
+                .toList();
     }
 
-    private int lead(double ratio) {
-        return Integer.signum(Double.compare(ratio, 1)) * (subject.moreIsBetter() ? 1 : -1);
+    List<Match> matches() {
+        return sides().stream()
+                .filter(side -> !side.isPeer())
+                .flatMap(own ->
+                        sides().stream()
+                                .filter(Contender::isPeer)
+                                .map(peer -> new Match(this, own, peer)))
+                .toList();
     }
 
-    String target() {
-        return switch (subject.bar) {
-            case Bar.RatioAtLeast(double limit) -> "≥ " + plain(limit) + " ×";
-            case Bar.RatioAtMost(double limit) -> "≤ " + plain(limit) + " ×";
-            case Bar.ValueAtLeast(double limit) -> "≥ " + plain(limit);
-            case Bar.ValueAtMost(double limit) -> "≤ " + plain(limit);
-            case Bar.None() -> "";
-        };
-    }
-
-    private static String plain(double value) {
-        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+    /** Returns the target for Hadron's own figure. */
+    Optional<Target> target() {
+        return Target.of(subject, Contender.HADRON, figures(Contender.HADRON).median());
     }
 }

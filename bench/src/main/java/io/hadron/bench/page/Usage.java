@@ -8,19 +8,24 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The resources that a load has used up to a moment. Processor times are in seconds.
  *
+ * @param compilers the part of {@code brokerCpu} that each compiler thread has used
  * @param written bytes that each node has written to files
  * @param read bytes that the nodes have read from disk
  * @param diskWait time in which processors were idle and waited for the disk
  */
 record Usage(
         double brokerCpu,
+        Map<Long, Double> compilers,
         double clientCpu,
         List<Long> written,
         long read,
@@ -36,6 +41,8 @@ record Usage(
                 throw node.failed("of a broker ended under load");
             }
         }
+        Map<Long, Double> compilers = new HashMap<>();
+        broker.nodes().forEach(node -> compilers.putAll(ProcessStat.compilers(node.pid())));
         double brokerCpu = broker.cpuSeconds();
         double clientCpu =
                 ProcessStat.of(client.pid())
@@ -44,6 +51,7 @@ record Usage(
         OtherLoad others = OtherLoad.now();
         return new Usage(
                 brokerCpu,
+                compilers,
                 clientCpu,
                 broker.nodes().stream().map(node -> io(node, "write_bytes: ")).toList(),
                 broker.nodes().stream().mapToLong(node -> io(node, "read_bytes: ")).sum(),
@@ -69,11 +77,17 @@ record Usage(
         return seconds;
     }
 
-    long leastWrittenSince(Usage before) {
+    double compilerCpuSince(Usage before) {
+        return compilers.entrySet().stream()
+                .mapToDouble(thread ->
+                        thread.getValue() - before.compilers.getOrDefault(thread.getKey(), 0.0))
+                .sum();
+    }
+
+    LongSummaryStatistics writtenSince(Usage before) {
         return IntStream.range(0, written.size())
                 .mapToLong(node -> written.get(node) - before.written.get(node))
-                .min()
-                .orElseThrow();
+                .summaryStatistics();
     }
 
     private static double diskWaitSeconds() {

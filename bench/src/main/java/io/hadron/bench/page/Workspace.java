@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -51,19 +52,37 @@ final class Workspace implements AutoCloseable {
 
     /** Runs a measurement in an empty directory. */
     <T> T run(String name, Duration limit, Function<Path, T> measurement) {
-        Path dir = Directories.fresh(root, name);
+        Path dir = directory(name);
+        try {
+            return step(dir, limit, () -> measurement.apply(dir));
+        } finally {
+            clean(dir);
+        }
+    }
+
+    Path directory(String name) {
+        return Directories.fresh(root, name);
+    }
+
+    /**
+     * Runs a part of a measurement. Its processes stay until {@link #clean}, unless it hangs or
+     * fills the disk.
+     */
+    <T> T step(Path dir, Duration limit, Supplier<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread worker =
                 Thread.ofPlatform()
-                        .name("bench-" + name)
+                        .name("bench-" + dir.getFileName())
                         .daemon()
                         .uncaughtExceptionHandler((_, error) -> result.completeExceptionally(error))
-                        .start(() -> result.complete(measurement.apply(dir)));
+                        .start(() -> result.complete(work.get()));
         try {
             return guard(result, limit);
         } catch (RuntimeException e) {
-            worker.interrupt();
-            killChildren();
+            if (!result.isDone()) {
+                worker.interrupt();
+                killChildren();
+            }
             // Ctrl-C may reach the children first. Their end must not be saved as a failure.
             do {
                 Pause.ms(LOOK_MS);
@@ -71,8 +90,6 @@ final class Workspace implements AutoCloseable {
             keepLogs(dir);
             throw new IllegalStateException(
                     String.valueOf(e.getMessage()).replace(dir + "/", ""), e);
-        } finally {
-            clean(dir);
         }
     }
 
@@ -125,7 +142,8 @@ final class Workspace implements AutoCloseable {
         }
     }
 
-    private synchronized void clean(Path dir) {
+    /** Ends all processes, and deletes the directory. */
+    synchronized void clean(Path dir) {
         killChildren();
         Directories.delete(dir);
     }

@@ -3,6 +3,7 @@ package io.hadron.bench.restart;
 import io.hadron.client.Acks;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.core.model.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,22 +14,31 @@ import java.util.concurrent.CompletableFuture;
 public final class KilledNode {
     private static final int NODES = 3;
     private static final long ROUND_MS = 250;
+    private static final int MOST_IN_USE = 106;
 
     /** Longer than a partition counts as in use after an earlier load. */
     private static final int ROUNDS_BEFORE = 28;
 
     /**
-     * Seconds. All but {@code longestWrite} count from the kill.
+     * The times are seconds. All but {@code longestWrite} count from the kill.
      *
      * @param failOver until each replicated partition in use has acknowledged a record
      * @param longestWrite the longest wait for a later ack, until {@code all}
      * @param restarted until the killed node serves the partitions in use: it has stored a new
      *     record of each replicated one, and acknowledged one for those that only it holds
      * @param ready until the killed node has opened all its partitions
-     * @param all until also every partition has a leader
+     * @param all until also every partition has a leader, or is dormant
+     * @param dormantTerms new terms for each dormant partition; NaN if there was none
+     * @param dormantWrites new log entries for each of them
      */
     public record Times(
-            double failOver, double longestWrite, double restarted, double ready, double all) {}
+            double failOver,
+            double longestWrite,
+            double restarted,
+            double ready,
+            double all,
+            double dormantTerms,
+            double dormantWrites) {}
 
     private KilledNode() {}
 
@@ -44,6 +54,16 @@ public final class KilledNode {
                 var onAll = new UsedPartitions(client, streams.replicated(), Acks.ALL);
                 var sole = new UsedPartitions(client, List.of(ManyStreams.SOLE), Acks.MAJORITY)) {
             ManyStreams.await("even leaders", () -> isEven(client.admin().status()));
+            ManyStreams.await(
+                    "dormant partitions",
+                    () -> {
+                        used.write().join();
+                        ClusterStatus status = client.admin().status();
+                        return status.featureLevel() < FeatureLevel.JOURNAL
+                                || status.dormantGroups() >= streams.partitions() - MOST_IN_USE;
+                    });
+            DormantPartitions dormant =
+                    new DormantPartitions(client, streams, () -> used.write().join());
             onAll.write().join();
             for (int round = 0; round < ROUNDS_BEFORE; round++) {
                 CompletableFuture.allOf(used.write(), sole.write()).join();
@@ -57,12 +77,18 @@ public final class KilledNode {
             var all = ready.thenApplyAsync(_ -> allLed(client), Thread.ofPlatform()::start);
             var failOver = used.write();
             var restarted = onAll.write().thenCombine(sole.write(), Math::max);
+            long failedOver = failOver.join();
+            long longest = longestWrite(used, all);
+            restarted.join();
+            DormantPartitions.Growth growth = dormant.growth();
             return new Times(
-                    (failOver.join() - killed) / 1e9,
-                    longestWrite(used, all) / 1e9,
+                    (failedOver - killed) / 1e9,
+                    longest / 1e9,
                     (restarted.join() - killed) / 1e9,
                     (ready.join() - killed) / 1e9,
-                    (all.join() - killed) / 1e9);
+                    (all.join() - killed) / 1e9,
+                    growth.terms(),
+                    growth.entries());
         }
     }
 

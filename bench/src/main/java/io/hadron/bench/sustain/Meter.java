@@ -62,6 +62,15 @@ final class Meter {
         if (++slices > Slice.WARM_UP) {
             counted.add(latest);
         }
+        return slice(latest, seconds);
+    }
+
+    /** Cuts a slice that is not one of the fifths. */
+    Slice skip(double seconds) {
+        return slice(micros.getIntervalHistogram(), seconds);
+    }
+
+    private Slice slice(Histogram latest, double seconds) {
         long count = records() - reported;
         reported += count;
         return new Slice(count, seconds, Latency.of(latest), Latency.of(counted));

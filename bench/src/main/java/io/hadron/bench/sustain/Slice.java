@@ -3,7 +3,7 @@ package io.hadron.bench.sustain;
 import io.hadron.bench.load.Latency;
 
 /**
- * The work in one fifth of a load.
+ * The work in one turn, or in one fifth of a load.
  *
  * @param records acknowledged or received records
  * @param seconds the time that these records took

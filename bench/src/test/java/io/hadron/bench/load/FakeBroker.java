@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 
 /** A broker in memory with two partitions. It can lose, duplicate and refuse records. */
-final class FakeBroker implements LoadDriver {
+public final class FakeBroker implements LoadDriver {
     private static final int PARTITIONS = 2;
 
     private final List<List<byte[]>> partitions = new ArrayList<>();
@@ -17,13 +17,13 @@ final class FakeBroker implements LoadDriver {
     private int next;
 
     /** Sequence numbers of records that are acknowledged but lost. */
-    LongPredicate loses = sequence -> false;
+    public LongPredicate loses = sequence -> false;
 
     /** Sequence numbers of records that are stored twice. */
-    LongPredicate doubles = sequence -> false;
+    public LongPredicate doubles = sequence -> false;
 
     /** Sequence numbers of records that are refused. */
-    LongPredicate refuses = sequence -> false;
+    public LongPredicate refuses = sequence -> false;
 
     @Override
     public void createStream() {

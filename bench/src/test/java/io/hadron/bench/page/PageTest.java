@@ -3,6 +3,7 @@ package io.hadron.bench.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.bench.output.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,87 +44,94 @@ class PageTest {
 
         assertThat(new Page(rounds).markdown())
                 .contains(
-                        "| 3.00 ms | Kafka: 2.00 | 1.50 (0.50 to 4.00) | **behind in 2 of 3 pairs** | ≤ 1 ×: **missed** |",
+                        "| 3.00 ms | Kafka without sync: 2.00 | 1.50 (0.50 to 4.00) | **behind in 2 of 3 pairs** | ≤ 0.85 ×: **missed** |",
                         "`abcdef12`");
-        assertThat(Chart.svg(rounds)).contains("bad\">behind in 2 of 3 pairs");
+        assertThat(Chart.svg(rounds)).contains("bad\">1.50 ×, behind in 2 of 3 pairs");
         assertThat(Headlines.replace(README, rounds))
                 .startsWith("before")
                 .endsWith("after")
                 .doesNotContain("old")
-                .contains("**3.00 ms**, or 1.50 times Kafka's. Hadron is behind");
+                .contains("**3.00 ms** | 2.00 (Hadron: 1.50 ×, behind");
+    }
+
+    @Test
+    void aRatioAgreesWithTheTwoFiguresBesideIt() {
+        List<Round> rounds =
+                List.of(
+                        pair(Subject.LATENCY, 0.304, 0.396),
+                        pair(Subject.LATENCY, 0.2, 0.1),
+                        pair(Subject.LATENCY, 0.9, 0.6));
+
+        assertThat(new Page(rounds).markdown())
+                .contains(
+                        "| 0.30 ms | Kafka without sync: 0.40 | 0.75 (0.77 to 2.00) | ahead in 1 of 3 pairs");
     }
 
     @Test
     void aLeadCanMissItsTargetAndOnePairIsNoHeadline() {
-        List<Round> rounds = List.of(pair(Subject.THROUGHPUT, 200, 100));
+        List<Round> rounds = List.of(pair(Subject.RATE, 120, 100));
 
         assertThat(new Page(rounds).markdown())
-                .contains("| ahead | ≥ 3 ×: **missed** |", "only 1 of 3 pairs");
-        assertThat(Headlines.replace(README, rounds)).doesNotContain("200");
+                .contains("| ahead | ≥ 1.5 ×: **missed** |", "only 1 of 3 pairs");
+        assertThat(Headlines.replace(README, rounds)).doesNotContain("120");
+    }
+
+    @Test
+    void aPeerWithoutAnyRateMeetsNoTargetForHadron() {
+        List<Round> rounds = List.of(pair(Subject.RATE, 120, 0));
+
+        assertThat(new Page(rounds).markdown())
+                .contains("| n/a |", "found no rate")
+                .doesNotContain(": met");
+        assertThat(Chart.svg(rounds)).doesNotContain("NaN", "Infinity");
     }
 
     @Test
     void warmingAndOtherLoadAreNamed() {
         List<Run> runs =
                 List.of(
-                        new Run("Hadron", 9, List.of(9., 9., 9., 9., 8.), Map.of()),
                         new Run(
+                                Contender.HADRON,
+                                "Hadron",
+                                9,
+                                List.of(9., 9., 9., 9., 8.),
+                                Map.of(Detail.RESTING_CPU, 20.)),
+                        new Run(
+                                Contender.KAFKA,
                                 "Kafka",
                                 9,
                                 List.of(9., 9., 9., 9., 10.),
-                                Map.of(Detail.OTHER_LOAD, 9.)));
-        String page =
-                new Page(
-                                List.of(
-                                        new Round(Subject.THROUGHPUT, 300, REAL, runs, ""),
-                                        new Round(Subject.LATENCY, 300, REAL, runs, "")))
-                        .markdown();
+                                Map.of(Detail.OTHER_LOAD, 9., Detail.COMPILER_CPU, 30.)));
 
-        assertThat(page)
-                .contains(
-                        "`throughput`: Kafka is not warm",
-                        "`latency`: Hadron is not warm",
-                        "Kafka lost more than 8 %",
-                        "300 s; 120 s")
-                .doesNotContain("`throughput`: Hadron", "`latency`: Kafka was");
+        assertThat(
+                        Doubts.of(
+                                List.of(
+                                        new Round(Subject.IDLE, 300, REAL, runs, ""),
+                                        pair(Subject.RATE, 9, 7),
+                                        pair(Subject.RATE, 8, 8),
+                                        pair(Subject.RATE, 7, 9))))
+                .containsExactly(
+                        "`rate`, Kafka without sync: still getting faster at the end.",
+                        "`idle`, Hadron: still getting faster at the end; the resting clusters took 20 % of a core.",
+                        "`idle`, Kafka without sync: the compilers took 30 % of a core; other load took more than 8 % of the machine in 1 of 1 runs.");
+    }
+
+    @Test
+    void resultsThatNameNoSidesAreStillRead() {
+        Round round = pair(Subject.THROUGHPUT, 2, 1);
+
+        assertThat(Json.parse(Json.line(round).replaceAll("\"side\":\"\\w+\",", ""), Round.class))
+                .isEqualTo(round);
     }
 
     @Test
     void aTrialIsMarkedAndStaysOutOfTheReadme() {
-        List<Round> rounds = List.of(new Round(Subject.SYNCS, 0, TRIAL, List.of(Run.alone(3)), ""));
+        List<Round> rounds =
+                List.of(new Round(Subject.SYNCS, 0, TRIAL, List.of(run(Contender.HADRON, 3)), ""));
 
         assertThat(new Page(rounds).markdown()).contains("This is a trial", "≤ 3.5: met");
         assertThat(Chart.svg(rounds)).contains("Trial");
         assertThatThrownBy(() -> Headlines.replace(README, rounds)).hasMessageContaining("trial");
-    }
-
-    @Test
-    void sidesTakeTurnsAndAFailedRunIsContinuedFromTheFile(@TempDir Path dir) throws IOException {
-        StringBuilder order = new StringBuilder();
-        Campaign.Runner runner =
-                (_, peer, _) -> {
-                    order.append(peer ? 'K' : 'H');
-                    if (order.length() == 3 || order.length() == 4) {
-                        throw new IllegalStateException("7 records missing");
-                    }
-                    return level(peer ? 1 : 2);
-                };
-
-        assertThat(
-                        new Campaign(new Results(dir, null), REAL, runner)
-                                .complete(Subject.THROUGHPUT, 3, 300))
-                .isFalse();
-        assertThat(
-                        new Campaign(new Results(dir, null), REAL, runner)
-                                .complete(Subject.THROUGHPUT, 3, 300))
-                .isTrue();
-
-        assertThat(order).hasToString("HK" + "KK" + "KH" + "HK");
-        assertThat(new Results(dir, null).of(Subject.THROUGHPUT).ratios().sorted())
-                .containsExactly(2., 2., 2.);
-        assertThat(dir.resolve("README.md"))
-                .content()
-                .contains("an attempt failed. Kafka: 7 records missing");
     }
 
     @Test
@@ -148,14 +156,15 @@ class PageTest {
     }
 
     private static Round pair(Subject subject, double hadron, double peer) {
-        return new Round(subject, subject.seconds, REAL, List.of(level(hadron), level(peer)), "");
+        return new Round(
+                subject,
+                subject.load.seconds,
+                REAL,
+                List.of(run(Contender.HADRON, hadron), run(Contender.KAFKA, peer)),
+                "");
     }
 
-    private static Run level(double figure) {
-        return new Run(
-                "broker",
-                figure,
-                List.of(figure, figure, figure, figure, figure),
-                Map.of(Detail.RATE, figure));
+    private static Run run(Contender side, double figure) {
+        return new Run(side, "broker", figure, List.of(), Map.of());
     }
 }

@@ -58,6 +58,27 @@ class WorkspaceTest {
         }
     }
 
+    @Test
+    void aFailedStepLeavesTheWarmProcessesToTheNextStep(@TempDir Path dir) {
+        try (Workspace workspace =
+                new Workspace(dir.resolve("work"), dir.resolve("logs"), () -> Long.MAX_VALUE)) {
+            Path work = workspace.directory("part");
+            Child broker = workspace.step(work, Duration.ofMinutes(1), () -> cat(work));
+            assertThatThrownBy(() ->
+                            workspace.step(
+                                    work,
+                                    Duration.ofMinutes(1),
+                                    () -> {
+                                        throw new IllegalStateException("refused");
+                                    }))
+                    .hasMessage("refused");
+
+            assertThat(ProcessHandle.of(broker.pid())).isPresent();
+            workspace.clean(work);
+            assertThat(ProcessHandle.of(broker.pid())).isEmpty();
+        }
+    }
+
     private static Child cat(Path dir) {
         return Child.start(List.of("cat"), Map.of(), dir.resolve("cat.log"));
     }

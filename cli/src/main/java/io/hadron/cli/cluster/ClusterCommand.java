@@ -65,6 +65,9 @@ public final class ClusterCommand {
                     + groups.path("underReplicated").asText()
                     + ", unavailable "
                     + groups.path("unavailable").asText()
+                    + (groups.path("dormant").asInt() == 0
+                            ? ""
+                            : "; dormant " + groups.path("dormant").asText())
                     + "\n\n"
                     + ClusterTables.NODES.render(rows(status.path("nodes")))
                     + troubles(rows(groups.path("troubles")));

@@ -109,6 +109,9 @@ public final class DescribeCommand extends CliCommand {
             columns.add(Column.number("COMPACTED TO", "compactedTo"));
             columns.add(Column.number("TOMBSTONES REMOVED TO", "tombstonesRemovedTo"));
         }
+        if (rows.stream().anyMatch(row -> row.path("dormant").asBoolean())) {
+            columns.add(Column.flag("DORMANT", "dormant"));
+        }
         return new Table(columns.toArray(Column[]::new)).render(rows);
     }
 

@@ -116,6 +116,14 @@ public interface Admin {
      */
     ObjectDescription describe(ObjectRef object);
 
+    /**
+     * Returns the dormant partitions of a stream, ascending. They have been unused for a while, so
+     * a restart or a fail-over leaves them alone. Any use wakes them.
+     */
+    default List<Integer> dormantPartitions(ObjectRef stream) {
+        throw new UnsupportedOperationException("dormantPartitions");
+    }
+
     /** Returns the consumer groups of a namespace; empty = of all namespaces. */
     List<GroupInfo> groups(String namespace);
 

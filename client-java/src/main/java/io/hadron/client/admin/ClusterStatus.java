@@ -68,6 +68,17 @@ public record ClusterStatus(
         return shared("maintenanceUntil").map(Instant::parse);
     }
 
+    /**
+     * Returns the number of control groups of dormant partitions. See {@link
+     * Admin#dormantPartitions}.
+     */
+    public int dormantGroups() {
+        return shared("dormantGroups")
+                .filter(text -> text.matches("[0-9]{1,9}"))
+                .map(Integer::parseInt)
+                .orElse(0);
+    }
+
     private Optional<String> shared(String property) {
         return nodes.stream().findFirst().map(node -> node.details().properties().get(property));
     }

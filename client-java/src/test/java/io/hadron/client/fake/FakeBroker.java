@@ -124,6 +124,15 @@ public final class FakeBroker implements AutoCloseable {
         }
     }
 
+    /** Names another node within the term, as for a dormant partition whose leader is lost. */
+    public void standIn(String stream, int partition, String standIn) {
+        synchronized (lock) {
+            long group = logs(stream).get(partition).group();
+            leaders.put(group, new LeaderAt(standIn, leader(group).term, false));
+            nodes.forEach(each -> each.leaderChanged(group, stream));
+        }
+    }
+
     private void leaderChanged(long group, String stream) {
         for (FakeSession session : sessions) {
             if (!leads(group)) {

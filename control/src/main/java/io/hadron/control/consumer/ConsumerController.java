@@ -5,6 +5,7 @@ import io.hadron.control.journal.LogMachine;
 import io.hadron.control.log.LogListener;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.pipeline.DormantPipelines;
 import io.hadron.control.pipeline.PipelineDriver;
 import io.hadron.control.pipeline.PipelineServices;
 import io.hadron.control.pipeline.PipelineTerm;
@@ -39,6 +40,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
     private final PipelineDriver pipelines;
     private final List<LogMachine> machines;
     private final ConsumerLeadership leadership;
+    private long onAll;
 
     /** Opens the controller from disk and attaches it to its partition. */
     public ConsumerController(
@@ -132,6 +134,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
 
     @Override
     public void startServing(long term) {
+        onAll = 0;
         leadership.logServes();
     }
 
@@ -154,7 +157,9 @@ public final class ConsumerController implements LogListener, PartitionListener 
     }
 
     @Override
-    public void durableOnAll(long end) {}
+    public void durableOnAll(long end) {
+        onAll = end;
+    }
 
     @Override
     public void replicated(StoredBatch batch) {
@@ -211,9 +216,12 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return pipelines.term();
     }
 
-    /** Counts the unfinished work of all machines. Returns nothing unless this replica leads. */
+    /**
+     * Counts the unfinished work of all machines. Returns nothing unless this replica leads or
+     * stands in.
+     */
     public List<ObjectBacklog> backlog() {
-        return isLeading()
+        return isLeading() || standsIn()
                 ? machines.stream().flatMap(machine -> machine.backlog().stream()).toList()
                 : List.of();
     }
@@ -226,6 +234,28 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return machines.stream()
                 .flatMap(machine -> machine.trimWarnings(lowMark).stream())
                 .toList();
+    }
+
+    /**
+     * Returns the wall time until which the machines need no leader; 0 unless they lead and all
+     * replicas hold their log.
+     */
+    public long idleUntilMs() {
+        return isLeading() && onAll == log.endOffset()
+                ? Math.min(IdleGroups.untilMs(this), dormantPipelines().idleUntilMs())
+                : 0;
+    }
+
+    /** Returns true if the machines have the figures of a dormant partition that has no leader. */
+    public boolean standsIn() {
+        return !isLeading()
+                && journal.isCurrent()
+                && partition.rest().standsInWith(log)
+                && partition.rest().hasFigures();
+    }
+
+    public DormantPipelines dormantPipelines() {
+        return new DormantPipelines(pipelines, partition);
     }
 
     public ChannelTable channels() {

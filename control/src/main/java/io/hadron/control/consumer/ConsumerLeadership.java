@@ -123,7 +123,11 @@ final class ConsumerLeadership {
     private void leadLater() {
         if (givenUp.reason() == null) {
             leadQueued = true;
-            shard.schedule(journal.isDamaged() ? REPAIR_RETRY_MS : RETRY_MS, this::leadNow);
+            if (journal.slices().wasCut()) {
+                journal.slices().inNextTurn(this::leadNow);
+            } else {
+                shard.schedule(journal.isDamaged() ? REPAIR_RETRY_MS : RETRY_MS, this::leadNow);
+            }
         }
     }
 

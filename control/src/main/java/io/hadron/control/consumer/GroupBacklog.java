@@ -18,7 +18,7 @@ record GroupBacklog(ConsumerMachine machine, StreamController partition) {
         int index = partition.place().index();
         for (ObjectId id : machine.groups()) {
             GroupReport report = Objects.requireNonNull(machine.report(id));
-            GroupStatus status = Objects.requireNonNull(machine.status(id));
+            GroupStatus status = report.status(partition.log().committedEnd());
             long hidden = partition.visible().hiddenFrom(report.head());
             all.add(
                     ObjectBacklog.newBuilder()

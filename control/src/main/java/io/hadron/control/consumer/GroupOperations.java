@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Operations of administrators on a group's part of one partition. On the partition's shard, while
- * the controller leads.
+ * the controller leads. A stand-in has figures too.
  */
 public final class GroupOperations {
     private static final long METRICS_TOLERANCE_MS = 15_000;
@@ -71,8 +71,11 @@ public final class GroupOperations {
             Reply<GroupPartition> reply) {
         ObjectId group = defined.id();
         controller.leader().countTombstones(group);
-        GroupStatus status = controller.leader().status(group);
-        GroupReport report = report(controller, group, reply);
+        GroupStatus status = status(controller, group);
+        GroupReport report =
+                status != null
+                        ? controller.machine().report(group)
+                        : report(controller, group, reply);
         if (status == null || report == null) {
             return;
         }
@@ -144,7 +147,7 @@ public final class GroupOperations {
      */
     public static void lag(
             ConsumerController controller, ObjectId group, LagSink then, Runnable none) {
-        GroupStatus status = controller.leader().status(group);
+        GroupStatus status = status(controller, group);
         if (status == null) {
             controller.oldestWritten().forget(group);
             none.run();
@@ -155,7 +158,7 @@ public final class GroupOperations {
 
     /** Returns the number of messages that the group has handed out on this partition. */
     public static long delivered(ConsumerController controller, ObjectId group) {
-        GroupStatus status = controller.leader().status(group);
+        GroupStatus status = status(controller, group);
         return status == null ? 0 : status.counters().delivered();
     }
 
@@ -183,6 +186,14 @@ public final class GroupOperations {
                                                 : Math.max(
                                                         0,
                                                         controller.leader().wallMs() - written)));
+    }
+
+    private static @Nullable GroupStatus status(ConsumerController controller, ObjectId group) {
+        if (controller.isLeading()) {
+            return controller.leader().status(group);
+        }
+        GroupReport report = controller.standsIn() ? controller.machine().report(group) : null;
+        return report == null ? null : report.status(controller.partition().log().committedEnd());
     }
 
     private static void fill(

@@ -28,7 +28,7 @@ public final class OffsetLags {
 
     /** Runs and answers on the partition's shard. A negative offset has no lag. */
     public void measure(StreamController partition, long offset, Reply<KafkaLag> reply) {
-        if (!partition.isServing()) {
+        if (!partition.rest().hasFigures()) {
             reply.fail(partition.notServing());
             return;
         }

@@ -15,8 +15,10 @@ import io.hadron.core.model.Names;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.ScheduleInfo;
+import io.hadron.core.pipeline.PipelineLimits;
 import io.hadron.core.pipeline.PipelineProgress;
 import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.rows.DamagedRowException;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ProgressDetails;
@@ -157,8 +159,26 @@ public final class ProgressReader {
         if (view == null) {
             return false;
         }
+        if (view.counts().open() > PipelineLimits.OPEN_INSTANCES) {
+            page.addWarnings(
+                    pipeline.ref()
+                            + " has too many open instances on "
+                            + partition.place()
+                            + " to list them; its copy is paused, and would start all events again");
+            add(
+                    entry(pipeline, new GroupProgress(0, OffsetRanges.empty()))
+                            .setOwner(ProgressOwner.OWNER_PIPELINE)
+                            .setPaused(true)
+                            .setDetails(keyDetails(view))
+                            .build());
+            return true;
+        }
         OffsetRanges.Builder builder = OffsetRanges.builder();
-        view.unfinishedInstances().forEachOrdered(builder::add);
+        try {
+            view.unfinishedInstances().forEachOrdered(builder::add);
+        } catch (DamagedRowException _) {
+            return false; // the term has ended
+        }
         OffsetRanges instances = builder.build();
         ProgressEntry.Builder entry =
                 entry(
@@ -168,12 +188,17 @@ public final class ProgressReader {
                                         instances.plus(OffsetRanges.covering(view.undecided()))))
                         .setOwner(ProgressOwner.OWNER_PIPELINE)
                         .setPaused(view.isPaused());
-        ProgressDetails.Builder details = entry.getDetailsBuilder();
+        ProgressDetails.Builder details = keyDetails(view);
         details.addAllInstances(
                 ProgressWire.set(new GroupProgress(view.head(), instances).limited().unfinished()));
-        keyIds(view).forEach((from, id) -> details.addKeyIds(from).addKeyIds(id));
-        add(entry.build());
+        add(entry.setDetails(details).build());
         return true;
+    }
+
+    private ProgressDetails.Builder keyDetails(PipelineView view) {
+        ProgressDetails.Builder details = ProgressDetails.newBuilder();
+        keyIds(view).forEach((from, id) -> details.addKeyIds(from).addKeyIds(id));
+        return details;
     }
 
     /**

@@ -23,9 +23,7 @@ final class UnwrittenEntries {
     enum Urgency {
         /** Hand-outs and takes, which wait for their acks. */
         EARLY(50, true),
-        /**
-         * Acks that no caller awaits. The replicas get them at once, so a new leader knows them.
-         */
+        /** Acks that no caller awaits. The replicas get them with the next message. */
         UNAWAITED(0, true),
         /** The end of a transaction, for which only its controller waits. */
         APPLIED(5, false),
@@ -91,6 +89,7 @@ final class UnwrittenEntries {
     boolean write() {
         if (!snapshotOwed) {
             if (entries.isEmpty()) {
+                hurryIfAwaited();
                 clear();
                 return true;
             }
@@ -101,6 +100,7 @@ final class UnwrittenEntries {
             }
         }
         appendAll();
+        hurryIfAwaited();
         clear();
         if (!shard.isBorrowed()) {
             journal.takeSnapshotIfDue();
@@ -111,6 +111,13 @@ final class UnwrittenEntries {
             journal.countHeap();
         }
         return true;
+    }
+
+    /** An effect without entries of its own still waits for the earlier ones. */
+    private void hurryIfAwaited() {
+        if (!patient) {
+            journal.log().hurry();
+        }
     }
 
     /** The timer outlives its entries, because each new timer wakes the shard's thread. */

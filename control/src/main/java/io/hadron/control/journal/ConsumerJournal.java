@@ -13,6 +13,7 @@ import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.replication.StopReason;
+import io.hadron.core.rows.DamagedRowException;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.GapBatch;
 import java.nio.ByteBuffer;
@@ -46,6 +47,8 @@ public final class ConsumerJournal {
     private final ConsumerSnapshots snapshots;
     private final MachineHeap heap;
     private final OnLost onLost;
+    private final ReplaySlices slices;
+    private final LateReplay late;
     private final FreshRecords fresh = new FreshRecords();
     private final List<LogMachine> drivers = new ArrayList<>();
     private final List<StoredMachine> machines = new ArrayList<>();
@@ -65,6 +68,12 @@ public final class ConsumerJournal {
     /** The machine cannot follow its log until the process restarts. */
     private boolean lost;
 
+    /** The machine has met this, and may hold half an entry. */
+    private @Nullable DamagedRowException badRow;
+
+    /** The replay has stopped for a checkpoint. */
+    private boolean crowded;
+
     /** Hears, once, that the machine cannot follow its log. */
     @FunctionalInterface
     public interface OnLost {
@@ -77,7 +86,10 @@ public final class ConsumerJournal {
         this.shard = shard;
         this.reader = reader;
         this.onLost = onLost;
-        this.snapshots = new ConsumerSnapshots(log, shard);
+        this.late = new LateReplay(log);
+        this.slices = new ReplaySlices(shard);
+        this.snapshots =
+                new ConsumerSnapshots(log, reader.heap(), this::snapshotWritten, this::rowDamaged);
         this.heap = new MachineHeap(log, snapshots, reader.heap(), namespace);
     }
 
@@ -152,6 +164,7 @@ public final class ConsumerJournal {
         machines.forEach(StoredMachine::clear); // the heap may not hold the state twice
         heap.count(machines);
         try {
+
             snapshots.load(machines, state, heap::loading);
             applied = snapshots.end();
             heap.loaded(machines);
@@ -178,12 +191,40 @@ public final class ConsumerJournal {
         }
     }
 
+    private void rowDamaged(DamagedRowException damage) {
+
+        badRow = damage;
+        lose(StopReason.DAMAGED, damage);
+        drivers.forEach(LogMachine::queueFlush); // a leader ends its term there
+    }
+
+    /** Returns the damage after which the machine must not decide or write, or null. */
+    public @Nullable DamagedRowException badRow() {
+        return badRow;
+    }
+
+    /** Goes on with the work that has waited for a checkpoint. */
+    private void snapshotWritten() {
+        if (crowded && !closed) {
+            late.waited(applied);
+        }
+        if (!closed && (crowded || records.any(StoredMachine::mayReadRows))) {
+            if (leading) {
+                drivers.forEach(LogMachine::queueFlush);
+            } else {
+                onOwnThread();
+            }
+        }
+    }
+
     /** All records below the end are committed. */
     public void committed(long end) {
         if (leading) {
             snapshots.committed(end);
         } else if (applied >= end
-                || (fresh.from(applied) != null && (fresh.areFew() || !shard.isBorrowed()))) {
+                || (fresh.from(applied) != null
+                        && (!shard.isBorrowed()
+                                || (fresh.areFew() && !records.any(StoredMachine::mayReadRows))))) {
             follow(end);
         } else {
             onOwnThread();
@@ -194,36 +235,61 @@ public final class ConsumerJournal {
     private void onOwnThread() {
         if (!followQueued) {
             followQueued = true;
-            shard.execute(() -> {
-                followQueued = false;
-                follow(log.committedEnd());
-            });
+            shard.execute(this::followNow);
         }
+    }
+
+    private void followNow() {
+        followQueued = false;
+        follow(log.committedEnd());
     }
 
     private void follow(long end) {
         if (!leading && !closed && !stale && !damaged && !lost) {
             boolean _ = catchUp(end);
-            if (lost || !snapshots.isDue(machines)) {
-                return;
+            if (slices.wasCut() && !followQueued) {
+                followQueued = true;
+                slices.inNextTurn(this::followNow);
             }
-            if (shard.isBorrowed()) {
-                onOwnThread();
-            } else {
-                snapshots.take(machines, applied);
-                snapshots.committed(applied);
+            if (!slices.wasCut()) {
+                storeReplayed();
             }
         }
     }
 
+    /** Stores a snapshot if one is due. An installed state may be ahead of the committed log. */
+    private void storeReplayed() {
+        if (!lost && applied <= log.committedEnd() && snapshots.isDue(machines)) {
+            if (shard.isBorrowed()) {
+                onOwnThread();
+            } else {
+                snapshots.take(machines, applied);
+            }
+        }
+    }
+
+    private boolean awaitsCheckpoint() {
+        return applied <= log.committedEnd() && records.any(StoredMachine::isCrowded);
+    }
+
     /**
-     * Replays records up to the end. False if some of them are not on disk yet or cannot be read.
+     * Replays records up to the end. False if some of them are not on disk yet, cannot be read, or
+     * must wait for the next slice or a checkpoint.
      */
     private boolean catchUp(long end) {
+        slices.begin();
         while (applied < end) {
+            crowded = awaitsCheckpoint();
+            if (crowded) {
+                snapshots.demand();
+                storeReplayed();
+                return false;
+            }
             StoredBatch known = fresh.from(applied);
             if (known == null) {
-                if (!replay(Math.min(end, fresh.firstOffset())) || !fits()) {
+                if (!slices.allowsRead()
+                        || !replay(Math.min(end, fresh.firstOffset()))
+                        || !fits()) {
                     return false;
                 }
             } else if (known.lastOffset() >= end) {
@@ -232,6 +298,8 @@ public final class ConsumerJournal {
                 return false;
             }
         }
+        crowded = false;
+        late.caughtUp();
         return fits();
     }
 
@@ -263,7 +331,8 @@ public final class ConsumerJournal {
      * process as leader.
      */
     private boolean replay(long end) {
-        return switch (reader.readNow(log, applied, end, log.sizes().messageBytes())) {
+        int bytes = Math.min(log.sizes().messageBytes(), ReplaySlices.READ_BYTES);
+        return switch (reader.readNow(log, applied, end, bytes)) {
             case ReadResult.Batches(List<StoredBatch> found) -> replay(found);
             case ReadResult.Damaged _ -> {
                 damaged = true;
@@ -289,8 +358,10 @@ public final class ConsumerJournal {
 
     private boolean replay(List<StoredBatch> batches) {
         boolean all = !batches.isEmpty();
+        boolean stopped = false;
         for (StoredBatch batch : batches) {
-            all = all && replay(batch);
+            all = all && (stopped || replay(batch));
+            stopped = stopped || awaitsCheckpoint();
             batch.payload().release();
         }
         return all;
@@ -307,6 +378,7 @@ public final class ConsumerJournal {
     public boolean lead(boolean afterLoss) {
         Invariant.check(!leading, "a consumer controller leads once per term");
         if (stale && !tryRebuild()) {
+            slices.begin(); // the caller waits for the disk, not for a slice
             return false;
         }
         damaged = false;
@@ -330,6 +402,10 @@ public final class ConsumerJournal {
         fresh.clear();
         leading = true;
         return true;
+    }
+
+    public ReplaySlices slices() {
+        return slices;
     }
 
     /** Whether the log is damaged and awaits its repair. */
@@ -380,16 +456,19 @@ public final class ConsumerJournal {
      */
     public void takeSnapshotIfDue() {
         heap.count(machines);
-        if (snapshots.isDue(machines)) {
+        if (!lost && snapshots.isDue(machines)) {
             drivers.forEach(LogMachine::appendAll);
             snapshots.take(machines, log.endOffset());
-            // After a borrowed turn, the last commit may have come first.
-            snapshots.committed(log.committedEnd());
         }
     }
 
+    /** Returns true if the machines of a follower have replayed the whole log. */
+    public boolean isCurrent() {
+        return !leading && !stale && !lost && !closed && applied == log.endOffset();
+    }
+
     public boolean isSnapshotDue() {
-        return snapshots.isDue(machines);
+        return !lost && snapshots.isDue(machines);
     }
 
     /** Counts the heap that a leader has taken in this turn. */

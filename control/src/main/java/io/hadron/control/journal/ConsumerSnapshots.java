@@ -2,20 +2,25 @@ package io.hadron.control.journal;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.Shard;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.rows.DamagedRowException;
+import io.hadron.core.rows.RowCheckpoint;
+import io.hadron.core.rows.Rows;
 import io.hadron.storage.StoreOp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored snapshot of the machines of a log, which replaces the log before it. The snapshot and
- * its end offset change in one write.
+ * The stored snapshot of the machines of a log, which replaces the log before it. The snapshot, its
+ * rows and its end offset change in one write.
  *
  * <p>Shard thread only.
  */
@@ -31,9 +36,17 @@ final class ConsumerSnapshots {
 
     private final ReplicaLog log;
     private final Shard shard;
+    private final LogRows store;
+    private final Runnable onWritten;
+    private Rows rows;
     private int[] chunksOnDisk = {};
     private long bytes;
     private long end;
+    private boolean demanded;
+
+    /** Damage that a load meets is reported as that of the snapshot. */
+    private boolean loading;
+
     private @Nullable Taken taken;
 
     /** Snapshots that the disk does not hold yet. */
@@ -43,13 +56,29 @@ final class ConsumerSnapshots {
      * A snapshot that waits for the commit of the log up to its end. It has a part for each
      * machine.
      */
-    private record Taken(long end, long neededFrom, List<Part> parts) {}
+    private record Taken(long end, long neededFrom, List<Part> parts, RowCheckpoint rows) {}
 
     private record Part(byte key, List<byte[]> chunks) {}
 
-    ConsumerSnapshots(ReplicaLog log, Shard shard) {
+    ConsumerSnapshots(
+            ReplicaLog log,
+            HeapAccount heap,
+            Runnable onWritten,
+            Consumer<DamagedRowException> onDamage) {
+        this.store =
+                new LogRows(
+                        log,
+                        heap,
+                        this::bytes,
+                        damage -> {
+                            if (!loading) {
+                                onDamage.accept(damage);
+                            }
+                        });
+        this.rows = new Rows(store);
+        this.onWritten = onWritten;
         this.log = log;
-        this.shard = shard;
+        this.shard = log.shard();
     }
 
     /** The end of the stored snapshot: it covers all records below, and they are committed. */
@@ -68,6 +97,8 @@ final class ConsumerSnapshots {
      */
     void load(List<StoredMachine> machines, StoredState state, LongConsumer onGrowth) {
         forget();
+        rows = new Rows(store);
+        machines.forEach(machine -> machine.use(rows));
         chunksOnDisk = new int[machines.size()];
         bytes = 0;
         byte[] applied = state.get(APPLIED);
@@ -92,7 +123,14 @@ final class ConsumerSnapshots {
             leastHeap += machines.get(i).leastHeapBytes(full);
         }
         onGrowth.accept(leastHeap);
-        restore(machines, state, onGrowth);
+        loading = true;
+        try {
+            restore(machines, state, onGrowth);
+        } catch (DamagedRowException e) {
+            throw new MalformedConsumerDataException(String.valueOf(e.getMessage()));
+        } finally {
+            loading = false;
+        }
     }
 
     private void restore(List<StoredMachine> machines, StoredState state, LongConsumer onGrowth) {
@@ -127,13 +165,27 @@ final class ConsumerSnapshots {
         return ByteBuffer.wrap(ByteWriter.join(all));
     }
 
-    /** True if the log since the last snapshot takes long enough to replay for a new one. */
+    /**
+     * True if the log since the last snapshot takes long enough to replay for a new one, or has
+     * changed many rows.
+     */
     boolean isDue(List<StoredMachine> machines) {
+        if (rows.isWriting()) {
+            return false;
+        }
         long weight = 0;
         for (StoredMachine machine : machines) {
+            if (demanded || machine.wantsCheckpoint()) {
+                return true;
+            }
             weight += machine.weightSinceSnapshot();
         }
         return weight > Math.max(log.sizes().snapshotBytes(), 2 * bytes);
+    }
+
+    /** Makes a snapshot due, also if another shard raises the budget meanwhile. */
+    void demand() {
+        demanded = true;
     }
 
     /** The size of the last snapshot. */
@@ -151,10 +203,18 @@ final class ConsumerSnapshots {
      * end.
      */
     void take(List<StoredMachine> machines, long atEnd) {
-        if (taken != null) {
-            return;
+        try {
+            taken = taken != null ? taken : encode(machines, atEnd);
+        } catch (DamagedRowException _) {
+            return; // the owner has given the machine up
         }
+        // After a borrowed turn, the last commit may have come first.
+        committed(log.committedEnd());
+    }
+
+    private Taken encode(List<StoredMachine> machines, long atEnd) {
         List<Part> parts = new ArrayList<>();
+        demanded = false;
         long neededFrom = atEnd;
         bytes = 0;
         for (StoredMachine machine : machines) {
@@ -163,7 +223,7 @@ final class ConsumerSnapshots {
             neededFrom = Math.min(neededFrom, machine.neededFrom());
             bytes += chunks.stream().mapToLong(chunk -> chunk.length).sum();
         }
-        taken = new Taken(atEnd, neededFrom, parts);
+        return new Taken(atEnd, neededFrom, parts, rows.checkpoint());
     }
 
     /** Drops a snapshot that was taken but not stored: the log may lose its records. */
@@ -185,9 +245,16 @@ final class ConsumerSnapshots {
             Part part = snapshot.parts.get(i);
             chunksOnDisk[i] = write(part.key, part.chunks, chunksOnDisk[i]);
         }
+        RowCheckpoint changes = snapshot.rows;
+        changes.writeTo(store);
         unwritten++;
         shard.write(
-                new StoreOp.PutState(log.group(), APPLIED, head(snapshot.end)), () -> unwritten--);
+                new StoreOp.PutState(log.group(), APPLIED, head(snapshot.end)),
+                () -> {
+                    unwritten--;
+                    changes.written();
+                    onWritten.run();
+                });
         log.trim(snapshot.neededFrom);
     }
 

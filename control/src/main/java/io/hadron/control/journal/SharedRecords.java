@@ -7,6 +7,7 @@ import io.hadron.proto.batch.BatchReader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Passes each record of the log to its machine, and its size to the others. */
 record SharedRecords(List<StoredMachine> machines) {
@@ -38,5 +39,14 @@ record SharedRecords(List<StoredMachine> machines) {
                 machine.passed(bytes);
             }
         }
+    }
+
+    boolean any(Predicate<StoredMachine> test) {
+        for (StoredMachine machine : machines) {
+            if (test.test(machine)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.control.journal;
 
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -60,4 +61,27 @@ public interface StoredMachine {
     long neededFrom();
 
     Heap heap();
+
+    /** Follows {@link #clear}, with the rows of the snapshot that is loaded next. */
+    default void use(Rows rows) {}
+
+    /** Tells whether a snapshot would move much state from the heap to rows. */
+    default boolean wantsCheckpoint() {
+        return false;
+    }
+
+    /** Tells whether the replay must wait for that snapshot. */
+    default boolean isCrowded() {
+        return false;
+    }
+
+    /** Tells whether a replay may read the disk. */
+    default boolean mayReadRows() {
+        return false;
+    }
+
+    /** Estimates the disk space that the rows keep in use. */
+    default long rowBytes() {
+        return 0;
+    }
 }

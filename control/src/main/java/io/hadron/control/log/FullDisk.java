@@ -2,6 +2,8 @@ package io.hadron.control.log;
 
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.replication.PeerMessage;
+import io.hadron.storage.SpaceState;
+import io.hadron.storage.Store;
 
 /**
  * Keeps a follower from writing a partition's records below {@code storage.fullBelow}, unless a new
@@ -11,9 +13,30 @@ final class FullDisk {
     /** Replicas that have room get this long to start a term without this one. */
     static final long PATIENCE_NANOS = 1_000_000_000L;
 
+    /**
+     * A consumer log may grow by this much on a full disk, so that groups and pipelines can finish
+     * work.
+     */
+    static final long MARGIN_BYTES = 64L << 20;
+
+    /** The smallest size of the log since the disk became full. */
+    private long leastBytes = Long.MAX_VALUE;
+
     private long establishedTerm;
     private boolean waiting;
     private long waitingSince;
+
+    /** Tells whether the log takes only what {@link #admit} lets through. */
+    boolean holdsBack(ReplicaLog log) {
+        Store store = log.shard().store();
+        if (store.health().space() != SpaceState.FULL) {
+            leastBytes = Long.MAX_VALUE;
+            return false;
+        }
+        long bytes = store.bounds(log.group()).sizeBytes();
+        leastBytes = Math.min(leastBytes, bytes);
+        return log.isCached() || bytes - leastBytes > MARGIN_BYTES;
+    }
 
     /** Notes the last term that the controller has accepted. */
     void established(long term) {

@@ -4,10 +4,15 @@ import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicationEffect;
+import io.hadron.core.replication.StopReason;
+import io.hadron.storage.SpaceState;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the payload of the message that a log is handling, until the log has taken the batches it
@@ -22,26 +27,27 @@ final class Incoming {
     private final long group;
     private final Shard shard;
     private final PeerPort peers;
-    private final Consumer<RuntimeException> tooLarge;
+    private final ReplicaLog log;
     private final StateAssembly assembly;
     private PeerPayload payload = PeerPayload.Records.NONE;
 
     /** The complete state that the current message offers. */
     private StateEntries offered = NOTHING;
 
+    /** The parts of the current copy whose rows are on their way to the disk. */
+    private Deque<Integer> unwritten = new ArrayDeque<>(0);
+
+    /** Handles the last part again, which has come before all rows were durable. */
+    private @Nullable Runnable lastPart;
+
     private boolean isWatched;
     private boolean isClosed;
 
-    /**
-     * Creates the receiving side of one log.
-     *
-     * @param tooLarge called when a state is too large to be ever accepted
-     */
-    Incoming(long group, Shard shard, LogServices services, Consumer<RuntimeException> tooLarge) {
-        this.group = group;
-        this.shard = shard;
+    Incoming(ReplicaLog log, LogServices services) {
+        this.log = log;
+        this.group = log.group();
+        this.shard = log.shard();
         this.peers = services.peers();
-        this.tooLarge = tooLarge;
         this.assembly = new StateAssembly(services.copies());
     }
 
@@ -53,16 +59,33 @@ final class Incoming {
     /**
      * Whether the message can be handled now. A state is handled when its last part has arrived.
      */
-    boolean isComplete(NodeId from) {
+    boolean isComplete(NodeId from, PeerMessage message) {
         if (!(payload instanceof PeerPayload.StatePart part)) {
             return true;
         }
         if (isClosed) {
             return false;
         }
+        if (part.part() == 0 && !assembly.isOf(from, part)) {
+            drop();
+        }
+        boolean isOwn = part.part() == 0 || assembly.isOf(from, part);
+        if (isOwn && part.parts() > 0 && !unwritten.isEmpty()) {
+            lastPart = () -> log.received(from, message, part);
+            return false;
+        }
+        List<StateEntries.Entry> rows = part.state().rows();
+        if (!rows.isEmpty() && shard.store().health().space() == SpaceState.FULL) {
+            return false; // the sender tries again
+        }
+        int before = assembly.parts();
         return switch (assembly.add(from, part)) {
             case StateAssembly.Arrival.Partial(int parts) -> {
-                peers.confirm(from, group, part.copy(), parts);
+                if (parts > before && !rows.isEmpty()) {
+                    stage(from, part, rows);
+                } else if (!isOwn || unwritten.isEmpty()) {
+                    peers.confirm(from, group, part.copy(), parts);
+                }
                 watch();
                 yield false;
             }
@@ -72,13 +95,48 @@ final class Incoming {
                 yield true;
             }
             case StateAssembly.Arrival.TooLarge(long limit) -> {
+                drop();
                 close();
-                tooLarge.accept(
+                log.fail(
+                        StopReason.TOO_LARGE,
                         new IllegalStateException(
                                 "a state of more than " + limit + " bytes, half of the heap"));
                 yield false;
             }
         };
+    }
+
+    /** Confirms a part only when its rows are durable, so that the disk sets the sender's pace. */
+    private void stage(NodeId from, PeerPayload.StatePart part, List<StateEntries.Entry> rows) {
+        Deque<Integer> own = unwritten;
+        own.add(part.part());
+        long copy = part.copy();
+        log.rows()
+                .stage(
+                        rows,
+                        () -> {
+                            if (own.poll() == null || isClosed) {
+                                return; // the copy was dropped
+                            }
+                            peers.confirm(
+                                    from,
+                                    group,
+                                    copy,
+                                    own.isEmpty() ? assembly.parts() : own.element());
+                            Runnable last = lastPart;
+                            if (last != null && own.isEmpty()) {
+                                lastPart = null;
+                                shard.execute(last);
+                            }
+                        });
+    }
+
+    private void drop() {
+        assembly.drop();
+        unwritten.clear();
+        unwritten = new ArrayDeque<>(0);
+        lastPart = null;
+        log.rows().dropStaged();
     }
 
     /** Drops an incomplete state when no part arrives within the timeout. */
@@ -93,7 +151,7 @@ final class Incoming {
                 () -> {
                     isWatched = false;
                     if (assembly.parts() == parts) {
-                        assembly.drop();
+                        drop();
                     }
                     watch();
                 });
@@ -145,12 +203,15 @@ final class Incoming {
 
     /** Releases the batches that the log did not take. */
     void release() {
+        if (payload instanceof PeerPayload.StatePart && assembly.parts() == 0 && !isClosed) {
+            log.rows().dropStaged(); // the log has declined the state, if it has not taken them
+        }
         payload.release();
         payload = PeerPayload.Records.NONE;
         offered = NOTHING;
     }
 
-    /** Drops an incomplete state and accepts no further one. */
+    /** Drops an incomplete state and accepts no further one. Its rows go at the next opening. */
     void close() {
         isClosed = true;
         assembly.drop();

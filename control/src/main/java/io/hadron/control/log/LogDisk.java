@@ -42,6 +42,7 @@ final class LogDisk {
     private final Shard shard;
     private final Tail tail;
     private final OriginIndex origins;
+    private final StoredRows rows;
     private long lowMark;
     private long storedLowMark;
     private Runnable onLowMarkStored = () -> {};
@@ -63,6 +64,7 @@ final class LogDisk {
         this.shard = shard;
         this.tail = shard.tails().open();
         this.origins = new OriginIndex(group, shard);
+        this.rows = new StoredRows(group, shard);
         this.writtenNanos = shard.nanoTime() - REST_NANOS;
         LogBounds bounds = shard.store().bounds(group);
         this.lowMark = bounds.lowMark();
@@ -79,6 +81,7 @@ final class LogDisk {
         byte[] fence = state.get(FENCE);
         byte[] terms = state.get(TERMS);
         LogBounds bounds = shard.store().bounds(group);
+        rows.load(state);
         loadOrigins(state);
         return new ReplicaState(
                 fence == null ? 0 : ByteBuffer.wrap(fence).getLong(),
@@ -92,6 +95,10 @@ final class LogDisk {
         if (!consumerLog) {
             origins.load(state, end);
         }
+    }
+
+    StoredRows rows() {
+        return rows;
     }
 
     OriginIndex origins() {
@@ -223,7 +230,7 @@ final class LogDisk {
     }
 
     /**
-     * Replaces log and state in one write.
+     * Replaces log and state in one write. The rows of the state are staged already.
      *
      * @param fence the highest term that this replica has seen; it is kept
      */
@@ -249,7 +256,7 @@ final class LogDisk {
         }
         writeLowMark(install.base()); // empties the log
         end = install.base();
-        shard.write(new StoreOp.ClearState(group));
+        rows.keepOnlyStaged();
         for (StateEntries.Entry entry : state.entries()) {
             shard.write(new StoreOp.PutState(group, entry.key(), entry.value()));
         }

@@ -7,6 +7,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.shard.Tail;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.Store;
@@ -78,6 +79,7 @@ public final class LogReader {
         }
         List<StoredBatch> cached = log.tail().read(from, end, maxBytes);
         traffic.looked(!cached.isEmpty());
+        note(log.tail(), from, maxBytes, cached.size());
         if (!cached.isEmpty()) {
             then.accept(Gaps.from(log.lowMark(), new ReadResult.Batches(cached)));
             return true;
@@ -128,6 +130,16 @@ public final class LogReader {
                     });
         });
         return false;
+    }
+
+    private static void note(Tail tail, long from, int maxBytes, int batches) {
+        if (batches == 0) {
+            tail.missed(from);
+        } else if (maxBytes == 1) { // the way to ask for a single batch
+            tail.lookedUp(from);
+        } else {
+            tail.followed(from, batches);
+        }
     }
 
     private static long size(List<StoredBatch> found) {

@@ -24,6 +24,9 @@ final class LogSender {
     private static final long RETRY_MS = 50;
     private static final long FULL_RETRY_MS = 5;
 
+    /** Held entries must not fill the push window: an awaited one would wait behind them. */
+    static final int MOST_HELD = 16;
+
     private final ReplicaLog log;
     private final Shard shard;
     private final LogServices services;
@@ -35,6 +38,8 @@ final class LogSender {
     private List<StoredBatch> batches = List.of();
     private final ReadAhead ahead;
     private final StateSender states;
+    private long heldEnd;
+    private long awaitedEnd;
     private boolean busy;
     private boolean hasSent;
     private boolean closed;
@@ -61,6 +66,7 @@ final class LogSender {
     }
 
     private void send(NodeId to, PeerMessage message, List<Payload> bytes) {
+        services.held().accompanied(to);
         services.peers().send(to, log.group(), message, bytes);
         shard.afterTurn(services.flush());
     }
@@ -165,9 +171,38 @@ final class LogSender {
         for (StoredBatch batch : batches) {
             bytes.add(batch.payload());
         }
+        boolean canWait = canWait();
         batches = List.of();
         hasSent = true;
-        send(effect.to(), effect.header(), bytes);
+        if (canWait) {
+            heldEnd = log.endOffset();
+            services.peers().hold(effect.to(), log.group(), effect.header(), bytes);
+            services.held().held(effect.to(), shard);
+        } else {
+            send(effect.to(), effect.header(), bytes);
+        }
+    }
+
+    /** True for the newest entry of a consumer log, while no caller waits for its commit. */
+    private boolean canWait() {
+        if (log.isCached() || !log.isServing() || batches.size() != 1) {
+            return false;
+        }
+        StoredBatch batch = batches.getFirst();
+        long end = log.endOffset();
+        return !batch.control()
+                && batch.maxTimestamp() == ReplicaLog.PATIENT
+                && batch.lastOffset() + 1 == end
+                && end > Math.max(awaitedEnd, log.committedEnd())
+                && end - log.committedEnd() <= MOST_HELD;
+    }
+
+    /** Sends the held entries, and holds none of those that are appended so far. */
+    void hurry() {
+        if (heldEnd > Math.max(awaitedEnd, log.committedEnd())) {
+            services.held().release();
+        }
+        awaitedEnd = log.endOffset();
     }
 
     /** Whether entries were sent since the last call. */

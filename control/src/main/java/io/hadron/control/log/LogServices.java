@@ -22,6 +22,7 @@ public final class LogServices {
     private final StateCopies copies;
     private final Remakes remakes = new Remakes();
     private final Runnable flush;
+    private final HeldAcks held;
     private final Map<Shard, RestlessLogs> restless = new ConcurrentHashMap<>();
 
     /**
@@ -43,6 +44,7 @@ public final class LogServices {
         this.catchUp = catchUp;
         this.arrivals = arrivals;
         this.flush = peers::flush;
+        this.held = new HeldAcks(peers);
     }
 
     public NodeId self() {
@@ -97,6 +99,10 @@ public final class LogServices {
     /** Flushes the messages that a turn of a shard has sent. */
     Runnable flush() {
         return flush;
+    }
+
+    HeldAcks held() {
+        return held;
     }
 
     TermReports reports() {

@@ -1,6 +1,5 @@
 package io.hadron.control.log;
 
-import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
 import java.util.List;
 
@@ -27,10 +26,10 @@ public sealed interface PeerPayload {
 
     /** Releases all batches. */
     default void release() {
-        switch (this) {
-            case Records found ->
-                    found.batches.stream().map(StoredBatch::payload).forEach(Payload::release);
-            case StatePart _ -> {}
+        if (this instanceof Records(List<StoredBatch> batches)) {
+            for (int i = 0; i < batches.size(); i++) {
+                batches.get(i).payload().release();
+            }
         }
     }
 }

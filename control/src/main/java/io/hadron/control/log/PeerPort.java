@@ -34,6 +34,19 @@ public interface PeerPort {
     void send(NodeId to, long group, PeerMessage message, List<Payload> batches);
 
     /**
+     * Like {@link #send}, but the message may wait for the next one to the same node, or for {@link
+     * #release}.
+     */
+    default void hold(NodeId to, long group, PeerMessage message, List<Payload> batches) {
+        send(to, group, message, batches);
+    }
+
+    /** Sends the messages that are queued for a node, also held ones. */
+    default void release(NodeId to) {
+        flush();
+    }
+
+    /**
      * Tells the sender of a state how many parts of this copy have arrived. This message may be
      * lost.
      */

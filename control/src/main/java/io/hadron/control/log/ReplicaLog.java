@@ -18,7 +18,6 @@ import io.hadron.core.replication.ReplicationMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.core.replication.TermIndex;
 import io.hadron.proto.batch.Origins;
-import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -35,7 +34,8 @@ public final class ReplicaLog {
 
     /**
      * The timestamp of a batch in a consumer log for which no caller waits. Each replica may put
-     * off its sync until a later write. No version uses the timestamps of these logs otherwise.
+     * off its sync until a later write, and the leader may send it with a later message. No version
+     * uses the timestamps of these logs otherwise.
      */
     public static final long PATIENT = 0;
 
@@ -56,6 +56,7 @@ public final class ReplicaLog {
     private final ReplicationLoop loop;
     private final LogCleaning cleaning;
     private final OtherReplicas others = new OtherReplicas();
+    private final TrimHold trimHold = new TrimHold(this);
 
     /**
      * Opens the group's log from disk.
@@ -81,7 +82,7 @@ public final class ReplicaLog {
         this.givenUp = new GivenUp(group, services.self(), services.reports(), shard);
         this.machine = open(state, knownCommitted);
         this.sender = new LogSender(this, shard, services);
-        this.incoming = new Incoming(group, shard, services, e -> fail(StopReason.TOO_LARGE, e));
+        this.incoming = new Incoming(this, services);
         DiskReads copies = cached ? services.catchUp() : DiskReads.FREE;
         this.news = new CommitNews(this.listener, shard, copies, shard::nanoTime);
         this.damage = new DamageWatch(this, shard, services);
@@ -89,6 +90,7 @@ public final class ReplicaLog {
         this.loop = new ReplicationLoop(this, machine, effects);
         this.cleaning = new LogCleaning(effects, others);
         disk.keepTail(cached);
+        disk.tail().ownedBy(new TailOwner(this));
     }
 
     private ReplicationMachine open(StoredState state, long knownCommitted) {
@@ -188,10 +190,10 @@ public final class ReplicaLog {
                 cleaning.received(from, marks);
             } else if (!loop.isClosed()
                     && !damage.isMuteIn(message.term())
-                    && incoming.isComplete(from)) {
-                boolean full = cached && shard.store().health().space() == SpaceState.FULL;
+                    && incoming.isComplete(from, message)) {
+                trimHold.received(from, message);
                 PeerMessage taken =
-                        full
+                        fullDisk.holdsBack(this)
                                 ? fullDisk.admit(message, checked, endOffset(), shard.nanoTime())
                                 : message;
                 step(new ReplicationInput.Received(from, taken));
@@ -235,6 +237,7 @@ public final class ReplicaLog {
 
     void stopped(StopReason reason, @Nullable RuntimeException why) {
         givenUp.stopped(reason, why);
+        sender.hurry();
         news.tellAll();
         listener.stopServing(machine.fence(), reason);
     }
@@ -274,6 +277,21 @@ public final class ReplicaLog {
         return append.baseOffset();
     }
 
+    /** Reports that a caller waits for the commit of all entries so far, also of patient ones. */
+    public void hurry() {
+        sender.hurry();
+    }
+
+    /**
+     * Reports that another node may soon lead this log. Its term would refuse entries that are
+     * still held back, and their messages would be delivered again.
+     */
+    public void expectHandover() {
+        if (isLeader()) {
+            services.held().pause(shard.nanoTime());
+        }
+    }
+
     /** Reports that entries below this offset are on this node's disk. */
     void persisted(long end) {
         if (loop.isClosed()) {
@@ -294,8 +312,8 @@ public final class ReplicaLog {
             throw new IllegalArgumentException(
                     "cannot trim to " + newLowMark + ", committed is " + machine.committedEnd());
         }
-        if (disk.trim(newLowMark)) {
-            step(new ReplicationInput.Trimmed(newLowMark));
+        if (disk.trim(trimHold.limit(newLowMark))) {
+            step(new ReplicationInput.Trimmed(disk.lowMark()));
         }
     }
 
@@ -410,6 +428,14 @@ public final class ReplicaLog {
     /** Rises after each pass of compaction. Batches that were read before must not be kept. */
     public int passes() {
         return cleaning.passes();
+    }
+
+    public StoredRows rows() {
+        return disk.rows();
+    }
+
+    TrimHold trimHold() {
+        return trimHold;
     }
 
     public LogSizes sizes() {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Assembles a state that arrives in parts, over one or more connections. A part that is missing, or
- * for which there is no memory, is sent again together with all later parts. Shard thread only.
+ * for which there is no memory, is sent again together with all later parts. Rows are left to the
+ * caller. Shard thread only.
  */
 final class StateAssembly {
     /** The result of adding a part. */
@@ -37,7 +38,7 @@ final class StateAssembly {
     }
 
     Arrival add(NodeId from, PeerPayload.StatePart part) {
-        if (!from.equals(sender) || part.copy() != copy) {
+        if (!isOf(from, part)) {
             if (part.part() != 0) {
                 return new Arrival.Partial(0);
             }
@@ -45,23 +46,29 @@ final class StateAssembly {
             sender = from;
             copy = part.copy();
         }
-        long size = part.state().sizeBytes();
+        StateEntries kept = part.state().withoutRows();
+        long size = kept.sizeBytes();
         if (bytes + size > copies.largest()) {
             drop();
             return new Arrival.TooLarge(copies.largest());
         }
-        if (part.part() != next || !copies.take(this, size)) {
+        if (part.part() != next || (size > 0 && !copies.take(this, size))) {
             return new Arrival.Partial(next);
         }
         bytes += size;
         next++;
-        entries.addAll(part.state().entries());
+        entries.addAll(kept.entries());
         if (part.parts() == 0) {
             return new Arrival.Partial(next);
         }
         StateEntries whole = new StateEntries(entries);
         drop();
         return new Arrival.Whole(part.parts(), whole);
+    }
+
+    /** Whether a part belongs to the copy that is being assembled. */
+    boolean isOf(NodeId from, PeerPayload.StatePart part) {
+        return from.equals(sender) && part.copy() == copy;
     }
 
     /** Number of parts received so far. */

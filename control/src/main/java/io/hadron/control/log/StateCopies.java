@@ -4,14 +4,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory for states that are copied between nodes. A node sends one state at a time.
- * States that arrive share a limit, which one of them may exceed at a time: otherwise small states
- * could keep out a large one forever. Thread-safe.
+ * Limits the memory for states that are copied between nodes. A node sends one state with rows at a
+ * time, which may take minutes, and one without. States that arrive share a limit, which one of
+ * them may exceed at a time: otherwise small states could keep out a large one forever.
+ * Thread-safe.
  */
 final class StateCopies {
     private static final long MOST_SHARED_BYTES = 256L << 20;
 
     private final AtomicBoolean sending = new AtomicBoolean();
+    private final AtomicBoolean sendingRows = new AtomicBoolean();
     private final long shared;
     private final long largest;
     private long held;
@@ -26,15 +28,15 @@ final class StateCopies {
     }
 
     /**
-     * Starts sending a state; returns false if another one is being sent. {@link #sent} must
-     * follow.
+     * Starts sending a state; returns false if another of its kind is being sent. {@link #sent}
+     * must follow.
      */
-    boolean maySend() {
-        return sending.compareAndSet(false, true);
+    boolean maySend(boolean rows) {
+        return (rows ? sendingRows : sending).compareAndSet(false, true);
     }
 
-    void sent() {
-        sending.set(false);
+    void sent(boolean rows) {
+        (rows ? sendingRows : sending).set(false);
     }
 
     /** Size of the largest state that this node accepts, in bytes. */

@@ -30,12 +30,17 @@ final class StateCopy implements Runnable, StateVisitor {
     final long id;
 
     final ReadState question;
+
+    /** The bank of the rows when the copy began. */
+    final byte bank;
+
     private final StateSender sender;
     private final long group;
     private final Shard shard;
     private final LogServices services;
     private final AtomicLong ahead = new AtomicLong();
     volatile boolean cancelled;
+    volatile boolean hasRows;
 
     // The fields up to {@code next} belong to the shard thread.
     final Deque<ByteBuffer> unconfirmed = new ArrayDeque<>();
@@ -57,12 +62,12 @@ final class StateCopy implements Runnable, StateVisitor {
     private long bytes;
     private int parts;
 
-    StateCopy(
-            ReadState question, StateSender sender, long group, Shard shard, LogServices services) {
+    StateCopy(ReadState question, StateSender sender, ReplicaLog log, LogServices services) {
         this.question = question;
         this.sender = sender;
-        this.group = group;
-        this.shard = shard;
+        this.group = log.group();
+        this.shard = log.shard();
+        this.bank = log.rows().bank();
         this.services = services;
         this.id = services.host().random().getAsLong();
     }
@@ -94,7 +99,7 @@ final class StateCopy implements Runnable, StateVisitor {
             // Read first, so that the state is never older than the start of the log.
             base = store.bounds(group).lowMark();
             store.forEachState(group, this);
-            complete = !isStopped && (offered || offer()) && add(true);
+            complete = !isStopped && (offered || offer()) && (!hasRows || add(false)) && add(true);
         } catch (StoreClosedException e) {
             return; // the node is stopping
         } catch (RuntimeException e) {
@@ -113,6 +118,13 @@ final class StateCopy implements Runnable, StateVisitor {
     public boolean visit(byte[] key, byte[] value) {
         if (!StateEntries.travels(key)) {
             return true;
+        }
+        if (StoredRows.isRow(key)) {
+            if (key[0] != bank) {
+                return true;
+            }
+            key[0] = StoredRows.FIRST_PREFIX;
+            hasRows = true;
         }
         StateEntries.Entry entry = new StateEntries.Entry(key, value);
         entries.add(entry);

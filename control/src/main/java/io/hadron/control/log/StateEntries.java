@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The state of a control group in memory. A copy for another replica has all keys except those of
  * the log itself, which start with "r". A state is sent in parts of whole entries. Each part
  * consists of its index, the total number of parts (0 in all but the last part), the number of
- * entries, the entries (length and bytes of key and value), and the id of the copy.
+ * entries, the entries (length and bytes of key and value), and the id of the copy. {@link
+ * StoredRows Rows} are never in the last part.
  */
 record StateEntries(List<Entry> entries) implements StoredState {
     /** First letter of the log's own keys (fence, term index and marks), which are never copied. */
@@ -58,6 +59,15 @@ record StateEntries(List<Entry> entries) implements StoredState {
         return key.length > 0 && key[0] != LOG_KEYS;
     }
 
+    List<Entry> rows() {
+        return entries.stream().filter(entry -> StoredRows.isRow(entry.key)).toList();
+    }
+
+    StateEntries withoutRows() {
+        return new StateEntries(
+                entries.stream().filter(entry -> !StoredRows.isRow(entry.key)).toList());
+    }
+
     long sizeBytes() {
         return entries.stream().mapToLong(Entry::sizeBytes).sum();
     }
@@ -93,6 +103,9 @@ record StateEntries(List<Entry> entries) implements StoredState {
                     "a state with the impossible part " + part + " of " + parts + " parts");
         }
         StateEntries state = entries(bytes);
+        if (parts != 0 && !state.rows().isEmpty()) {
+            throw new MalformedMessageException("the last part of a state has rows");
+        }
         return new PeerPayload.StatePart(bytes.getLong(), part, parts, state);
     }
 

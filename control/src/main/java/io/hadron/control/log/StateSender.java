@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends a group's state, in parts, to replicas whose logs end below the low mark. Unconfirmed parts
  * are kept: after a reconnect the copy continues with them as soon as the other node asks again.
- * The node sends one state at a time over all its groups. A copy is cancelled when its term ends or
- * the other node stops accepting parts. Shard thread only.
+ * {@link StateCopies} limits the copies of a node. A copy is cancelled when its term ends or the
+ * other node stops accepting parts. Shard thread only.
  */
 final class StateSender {
     private static final Logger LOG = LoggerFactory.getLogger(StateSender.class);
@@ -38,6 +38,9 @@ final class StateSender {
 
     /** The machine's header for the state that is being offered; null if the machine declines. */
     private @Nullable SendState wanted;
+
+    /** Which of the node's two places the running copy has. */
+    private boolean sendsRows;
 
     private boolean closed;
 
@@ -65,14 +68,22 @@ final class StateSender {
     }
 
     private void begin(ReadState read) {
+        begin(read, !closed && !log.isCached() && log.rows().exist());
+    }
+
+    private void begin(ReadState read, boolean rows) {
         if (closed) {
             return;
         }
-        if (!services.copies().maySend()) {
-            shard.schedule(RETRY_MS, () -> begin(read));
+        if (running != null || !services.copies().maySend(rows)) {
+            shard.schedule(RETRY_MS, () -> begin(read, rows));
             return;
         }
-        StateCopy copy = new StateCopy(read, this, log.group(), shard, services);
+        sendsRows = rows;
+        if (rows) {
+            log.trimHold().keep(read.to(), log.lowMark());
+        }
+        StateCopy copy = new StateCopy(read, this, log, services);
         running = copy;
         services.catchUp().execute(copy);
         watch(copy, copy.confirmed, 0);
@@ -112,7 +123,7 @@ final class StateSender {
         if (closed) {
             return false;
         }
-        if (copy.base() < log.lowMark()) {
+        if (copy.base() < log.lowMark() || copy.bank != log.rows().bank()) {
             beginAnew(copy, copy.question); // the snapshot does not include the latest trim
             return false;
         }
@@ -162,6 +173,9 @@ final class StateSender {
             return;
         }
         if (copy.confirm(parts)) {
+            if (copy.hasRows) {
+                log.trimHold().keep(from, copy.base());
+            }
             log.step(new ReplicationInput.StateSending(from, copy.question.term()));
         }
         endIfDone(copy);
@@ -215,7 +229,7 @@ final class StateSender {
         if (running != copy || !copy.isRead || !(copy.cancelled || copy.unconfirmed.isEmpty())) {
             return;
         }
-        services.copies().sent();
+        services.copies().sent(sendsRows);
         running = null;
         ReadState next = copy.next;
         if (next == null) {
@@ -235,6 +249,7 @@ final class StateSender {
 
     void close() {
         closed = true;
+        log.trimHold().close();
         if (running != null) {
             cancel(running);
         }

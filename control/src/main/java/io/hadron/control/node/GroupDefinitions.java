@@ -7,6 +7,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
@@ -152,9 +153,10 @@ public final class GroupDefinitions implements GroupDirectory {
     @Override
     public void publish(TargetPartition target, ProduceCall call) {
         ControlGroup place = placeOf(target);
+        NodeId leader = place == null ? self : Dormancy.contact(metadata.get(), place);
         StreamController local = place == null ? null : partitions.partition(place.id().value());
-        if (place != null && !place.leader().equals(self)) {
-            courier.send(place.leader(), place.id().value(), call);
+        if (place != null && !leader.equals(self)) {
+            courier.send(leader, place.id().value(), call);
         } else if (local != null) {
             local.shard().execute(() -> local.produce(call));
         } else {

@@ -1,6 +1,7 @@
 package io.hadron.control.node;
 
 import io.hadron.control.session.LeaderHints;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -11,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record KnownLeaders(Supplier<MetadataView> metadata) implements LeaderHints {
     @Override
     public @Nullable Leader leaderOf(long group) {
-        ControlGroup known = metadata.get().controlGroup(new ControlGroupId(group));
-        return known == null ? null : new Leader(known.leader().toString(), known.term());
+        MetadataView view = metadata.get();
+        ControlGroup known = view.controlGroup(new ControlGroupId(group));
+        return known == null
+                ? null
+                : new Leader(Dormancy.contact(view, known).toString(), known.term());
     }
 }

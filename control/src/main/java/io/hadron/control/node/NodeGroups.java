@@ -120,7 +120,7 @@ public final class NodeGroups {
                         new ReadMemory(clients.keptBytes()),
                         clients.traffic(),
                         clients.clock()),
-                new ReplicaPurges(self, controller.sender(), controller.timer()),
+                controller,
                 logs.pace());
     }
 }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * ReplicaDirector} makes changes.
  *
  * <p>Only the metadata say whether a group exists: one that is missing here may wait for its turn
- * to open. {@link #partition(long)} and {@link #consumers} end that wait.
+ * to open. {@link #partition(long)} and {@link #consumers} end that wait. They also count as a use,
+ * and wake a dormant partition.
  */
 public final class Partitions {
     private record Slot(ObjectId stream, int index) {}
@@ -37,6 +38,7 @@ public final class Partitions {
     private final DiskQuotas quotas = new DiskQuotas();
     private volatile boolean diskFull;
     private volatile LongConsumer demand = _ -> {};
+    private volatile Runnable onClockJump = () -> {};
 
     /** The default limits of a partition, with the node's maximum batch size. */
     public static PartitionLimits limits(int largestBatch) {
@@ -54,7 +56,12 @@ public final class Partitions {
         demand = receiver;
     }
 
+    void onClockJump(Runnable action) {
+        onClockJump = action;
+    }
+
     void add(StreamController controller) {
+        controller.rest().wakeBy(demand);
         byGroup.put(controller.log().group(), controller);
         bySlot.put(slot(controller), controller);
         controller.setDiskFull(diskFull);
@@ -95,8 +102,31 @@ public final class Partitions {
 
     /** The partition with this control group id, or null. */
     public @Nullable StreamController partition(long group) {
+        StreamController partition = byGroup.get(group);
+        if (partition != null) {
+            partition.rest().touch();
+        }
         demand.accept(group);
+        return partition;
+    }
+
+    /** As {@link #partition(long)}, for figures: it leaves the partition as it is. */
+    public @Nullable StreamController peek(long group) {
         return byGroup.get(group);
+    }
+
+    /**
+     * As {@link #partition(long)}, for a question that only a leader can answer. It is no use of a
+     * partition that serves here.
+     */
+    public @Nullable StreamController consult(long group) {
+        StreamController partition = byGroup.get(group);
+        return partition != null && partition.isServing() ? partition : partition(group);
+    }
+
+    /** As {@link #consumers}, for figures. */
+    public @Nullable ConsumerController peekConsumers(long group) {
+        return consumersByGroup.get(group);
     }
 
     /** A partition of a stream, or null. */
@@ -140,6 +170,7 @@ public final class Partitions {
     public void clockJumped() {
         consumersByGroup.values().forEach(ConsumerController::clockJumped);
         schedules.clockJumped();
+        onClockJump.run();
     }
 
     public DiskQuotas quotas() {

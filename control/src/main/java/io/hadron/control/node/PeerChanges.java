@@ -3,6 +3,7 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tells the logs of a shard that a node was connected or disconnected. Logs in use hear of it at
- * once, so their questions reach a starting node first. Many idle logs follow in slices. Shard
- * thread only.
+ * once, so their questions reach a starting node first. Many idle logs follow in slices. Dormant
+ * ones hear of it when they wake. Shard thread only.
  */
 final class PeerChanges {
     private static final class Round {
@@ -71,7 +72,7 @@ final class PeerChanges {
         List<ReplicaLog> logs = partitions.logs();
         Round round = new Round(up);
         for (ReplicaLog log : logs) {
-            if (!log.shard().equals(shard)) {
+            if (!log.shard().equals(shard) || skipsDormant(log)) {
                 continue;
             }
             if (logs.size() <= pace.few() || log.isInUse()) {
@@ -88,6 +89,17 @@ final class PeerChanges {
             shard.schedule(
                     round.logs.size() / pace.slice() * pace.pauseMs(), () -> slice(peer, round));
         }
+    }
+
+    private boolean skipsDormant(ReplicaLog log) {
+        ConsumerController consumers = partitions.peekConsumers(log.group());
+        StreamController partition =
+                consumers == null ? partitions.peek(log.group()) : consumers.partition();
+        if (partition == null || log.isInUse() || !partition.rest().isDormant()) {
+            return false;
+        }
+        partition.rest().setMissedPeers(true);
+        return true;
     }
 
     private void slice(NodeId peer, Round round) {

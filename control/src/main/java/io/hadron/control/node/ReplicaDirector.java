@@ -20,6 +20,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
 import io.hadron.core.replication.StopReason;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -47,6 +48,7 @@ public final class ReplicaDirector implements ControllerListener {
     private final StreamClock clock;
     private final ReplicaPurges purges;
     private final ReplicaLifecycle replicas;
+    private final DormancyWatch dormancy;
 
     private volatile long awaited = Long.MAX_VALUE;
     private volatile boolean registered;
@@ -58,18 +60,38 @@ public final class ReplicaDirector implements ControllerListener {
             GroupDirectory directory,
             StreamServices streamServices,
             ConsumerServices consumerServices,
-            ReplicaPurges purges,
+            NodeGroups.Controller controller,
             BackgroundPace pace) {
         this.self = self;
         this.pace = pace;
         this.partitions = partitions;
         this.clock = streamServices.clock();
-        this.purges = purges;
+        this.purges = new ReplicaPurges(self, controller.sender(), controller.timer());
+        this.dormancy = new DormancyWatch(self, controller, partitions);
         this.replicas =
                 new ReplicaLifecycle(
-                        partitions, directory, streamServices, consumerServices, purges);
+                        partitions, directory, streamServices, consumerServices, purges, dormancy);
         this.queues = new ShardQueues(shards, partitions, replicas, streamServices.logs(), pace);
-        partitions.onDemand(queues::hurry);
+        partitions.onDemand(this::demanded);
+        partitions.onClockJump(dormancy::recheck);
+    }
+
+    private void demanded(long group) {
+        queues.hurry(group);
+        dormancy.wake(group);
+        // A leader that still serves must not wait for the controller's answer.
+        StreamController partition = partitions.peek(group);
+        if (partition != null && partition.rest().hasMissedPeers()) {
+            partition.shard().execute(() -> replicas.tellPeers(group));
+        }
+    }
+
+    /**
+     * Lets partitions become dormant after this time without use; zero = never. Call it once,
+     * before the registration.
+     */
+    public void dormantAfter(Duration idle) {
+        dormancy.start(idle.toMillis());
     }
 
     /**
@@ -119,6 +141,7 @@ public final class ReplicaDirector implements ControllerListener {
             partitions.all().forEach(this::configureGroups);
         }
         directSchedules(state);
+        dormancy.directed(state, awaited);
         registered = true;
     }
 
@@ -149,10 +172,11 @@ public final class ReplicaDirector implements ControllerListener {
                     regrouped.add(deleted.group().streamId());
                     purge(deleted.tombstone());
                 }
+                case MetadataEvent.DormancyChanged changed ->
+                        changed.partitions().forEach(id -> dormancyChanged(state.controlGroup(id)));
+                case MetadataEvent.NodeChanged _, MetadataEvent.NodeRemoved _ -> dormancy.recheck();
                 case MetadataEvent.StreamCreated _,
                         MetadataEvent.ScheduleChanged _,
-                        MetadataEvent.NodeChanged _,
-                        MetadataEvent.NodeRemoved _,
                         MetadataEvent.LevelReached _,
                         MetadataEvent.AccessChanged _,
                         MetadataEvent.NamespaceCreated _,
@@ -164,6 +188,20 @@ public final class ReplicaDirector implements ControllerListener {
         regrouped.forEach(this::configureGroups);
         if (events.stream().anyMatch(ReplicaDirector::concernsSchedules)) {
             directSchedules(state);
+        }
+        dormancy.directed(state, awaited);
+    }
+
+    private void dormancyChanged(@Nullable ControlGroup group) {
+        if (group == null || !group.isHeldBy(self)) {
+            return;
+        }
+        long id = group.id().value();
+        if (group.isDormant()) {
+            queues.of(group).shard().execute(() -> dormancy.check(id));
+        } else {
+            var _ = partitions.partition(id); // a wake counts as a use, whichever node asked for it
+            queues.of(group).shard().execute(() -> replicas.tellPeers(id));
         }
     }
 
@@ -331,6 +369,7 @@ public final class ReplicaDirector implements ControllerListener {
 
     /** Closes all groups, because the node is stopping. */
     public void close() {
+        dormancy.close();
         partitions.schedules().close();
         queues.clear();
         for (StreamController partition : List.copyOf(partitions.all())) {

@@ -10,7 +10,9 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
@@ -18,6 +20,7 @@ import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.StopReason;
 import io.hadron.storage.StoreOp;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,7 @@ final class ReplicaLifecycle {
     private final StreamServices streamServices;
     private final ConsumerServices consumerServices;
     private final ReplicaPurges purges;
+    private final DormancyWatch dormancy;
 
     /**
      * Partitions that are closed while a damaged copy is dropped, with the control group of that
@@ -73,7 +77,9 @@ final class ReplicaLifecycle {
             GroupDirectory directory,
             StreamServices streamServices,
             ConsumerServices consumerServices,
-            ReplicaPurges purges) {
+            ReplicaPurges purges,
+            DormancyWatch dormancy) {
+        this.dormancy = dormancy;
         this.partitions = partitions;
         this.directory = directory;
         this.streamServices = streamServices;
@@ -101,6 +107,9 @@ final class ReplicaLifecycle {
             return;
         }
         if (log != null) {
+            if (!group.isDormant()) {
+                tellPeers(told.partition());
+            }
             ReplicationInput.Designated designation =
                     new ReplicationInput.Designated(
                             group.term(),
@@ -112,10 +121,39 @@ final class ReplicaLifecycle {
                             told.isMarked());
             if (log.isToBeDropped(designation)) {
                 beginAnew(told);
-            } else {
+            } else if (!hasForgottenOwnTerm(log, group)) {
                 log.designated(designation);
             }
+            if (group.isDormant()) {
+                dormancy.check(told.partition());
+            }
         }
+    }
+
+    /**
+     * Tells a waking partition which replicas are connected, if that has changed while it was
+     * dormant.
+     */
+    void tellPeers(long id) {
+        StreamController partition = partitions.peek(id);
+        if (partition == null || !partition.rest().hasMissedPeers()) {
+            return;
+        }
+        partition.rest().setMissedPeers(false);
+        ControlGroup group = partition.post().metadata().controlGroup(new ControlGroupId(id));
+        ConsumerController consumers = partitions.consumersOf(id);
+        for (NodeId peer : group == null ? List.<NodeId>of() : group.holders()) {
+            boolean up = streamServices.logs().peers().isUp(peer);
+            partition.log().peer(peer, up);
+            if (consumers != null) {
+                consumers.log().peer(peer, up);
+            }
+        }
+    }
+
+    /** Such a replica would stop for good. In a new term it recovers from the others. */
+    private static boolean hasForgottenOwnTerm(ReplicaLog log, ControlGroup group) {
+        return group.isDormant() && group.leader().equals(log.node()) && log.term() < group.term();
     }
 
     /**
@@ -180,9 +218,9 @@ final class ReplicaLifecycle {
 
     /** Closes a group. A partition's consumer controller is closed with it. */
     void close(long group, StopReason reason) {
-        StreamController partition = partitions.partition(group);
+        StreamController partition = partitions.peek(group);
         ConsumerController consumers =
-                partition == null ? partitions.consumers(group) : partitions.consumersOf(group);
+                partition == null ? partitions.peekConsumers(group) : partitions.consumersOf(group);
         if (consumers != null) {
             partitions.remove(consumers);
             consumers.close(reason);

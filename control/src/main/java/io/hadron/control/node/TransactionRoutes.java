@@ -9,6 +9,7 @@ import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.TransactionPost;
 import io.hadron.control.transaction.TransactionController;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -37,8 +38,9 @@ public record TransactionRoutes(
     }
 
     private NodeId leaderOf(long group) {
-        ControlGroup known = metadata().controlGroup(new ControlGroupId(group));
-        return known == null ? self : known.leader();
+        MetadataView view = metadata();
+        ControlGroup known = view.controlGroup(new ControlGroupId(group));
+        return known == null ? self : Dormancy.contact(view, known);
     }
 
     @Override

@@ -86,6 +86,10 @@ final class CopySession<T> {
         }
     }
 
+    void touch() {
+        usedMs = writer.nowMs();
+    }
+
     long idleMs() {
         return writer.nowMs() - usedMs;
     }

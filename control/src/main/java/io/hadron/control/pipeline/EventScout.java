@@ -7,6 +7,7 @@ import io.hadron.proto.batch.RecordView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -159,12 +160,17 @@ final class EventScout implements InputReader.Receiver {
         // Instances that have started below the head since must get their earlier events first.
         if (isRereading()
                 || Objects.requireNonNull(writer.view.pipeline(id)).waits().rereadFrom() < 0) {
+            position = end;
+            BooleanSupplier spent = writer.pace.slice();
             for (PipelineInput event : found) {
+                if (event instanceof PipelineInput.EventScouted next && spent.getAsBoolean()) {
+                    position = next.read().event().offset();
+                    break;
+                }
                 writer.step(event);
                 writer.limit();
             }
-            position = end;
-            reached = Math.max(reached, end);
+            reached = Math.max(reached, position);
         }
         found.clear();
         foundBytes = 0;

@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.InstanceFinder;
 import io.hadron.core.pipeline.InstanceView;
 import io.hadron.core.pipeline.Note;
 import io.hadron.core.pipeline.Phase;
@@ -24,7 +25,10 @@ import io.hadron.proto.wire.PipelineOrderResponse;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportKind;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Gives one order of an operator to the machine, and fills in its answer. Shard thread only. */
@@ -35,6 +39,9 @@ record InstanceOrder(
         String who,
         PipelineOrderResponse.Builder response) {
     private static final int ORDERS_PER_REQUEST = 2_000;
+
+    /** While changed rows wait for a checkpoint. The next request follows a commit. */
+    private static final int ORDERS_WHILE_CROWDED = 16;
 
     /** Returns why the order is refused, or null. */
     @Nullable Failure give() {
@@ -132,15 +139,17 @@ record InstanceOrder(
 
     private void giveToParked(Order order) {
         String stage = request.getStage();
-        // A view keeps its instance unpacked, so the list holds only offsets.
-        List<Long> parked =
-                view.instances(request.getOffset(), true)
-                        .limit(ORDERS_PER_REQUEST)
-                        .map(InstanceView::offset)
-                        .toList();
+        List<Long> parked = new ArrayList<>();
+        Iterator<Long> all =
+                new InstanceFinder(true, OptionalLong.empty(), "", stage)
+                        .offsets(view, request.getOffset(), false);
+        while (parked.size() < ORDERS_PER_REQUEST && all.hasNext()) {
+            parked.add(all.next());
+        }
         long listBytes = 0;
         for (long offset : parked) {
-            if (listBytes > PipelineOperations.LIST_BYTES_PER_REQUEST) {
+            if (listBytes > PipelineOperations.LIST_BYTES_PER_REQUEST
+                    || (response.getChanged() >= ORDERS_WHILE_CROWDED && writer.view.isCrowded())) {
                 response.setNext(offset);
                 return;
             }

@@ -21,11 +21,13 @@ final class LogCompactor {
 
     private static final int INSTANCES_PER_ROUND = 10_000;
     private static final long ROUND_MS = 1_000;
+    private static final long CROWDED_MS = 20;
 
     private final PipelineWriter writer;
     private final Deque<PayloadMove> moves = new ArrayDeque<>();
     private boolean busy;
     private boolean warned;
+    private boolean moved;
     private long checkedEnd;
 
     LogCompactor(PipelineWriter writer) {
@@ -41,6 +43,7 @@ final class LogCompactor {
     }
 
     private void begin() {
+        moved = false;
         checkedEnd = writer.log.committedEnd();
         writer.view.toMove(SLACK * writer.log.sizes().snapshotBytes(), INSTANCES_PER_ROUND).stream()
                 .filter(move ->
@@ -52,6 +55,15 @@ final class LogCompactor {
     }
 
     private void next() {
+        if (writer.view.isCrowded()) {
+            writer.later(CROWDED_MS, this::next);
+            return;
+        }
+        if (moves.isEmpty() && moved && writer.view.mayReadRows()) {
+            // A round takes few rows, so the next one follows without a rest.
+            writer.afterCommit(() -> writer.later(1, this::begin), () -> {});
+            return;
+        }
         PayloadMove move = moves.poll();
         busy = move != null;
         if (move == null) {
@@ -86,6 +98,7 @@ final class LogCompactor {
         boolean _ =
                 writer.change(() -> {
                     if (loaded.failure() == null) {
+                        moved = true;
                         writer.step(new PipelineInput.MovePayloads(move, loaded.payloads()));
                     }
                     writer.afterWritten(written);

@@ -13,6 +13,7 @@ import io.hadron.proto.wire.peer.OfferedEvent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +111,7 @@ final class OfferReader {
             return Long.MAX_VALUE;
         }
         long nowMs = writer.nowMs();
-        if (page != null && isReady(page, view, sorted)) {
+        if (page != null && !writer.pace.waits() && isReady(page, view, sorted)) {
             EventPage ready = page;
             page = null;
             if (ready.getCut()) {
@@ -207,6 +208,7 @@ final class OfferReader {
         List<Long> taken = new ArrayList<>();
         List<Long> wanted = new ArrayList<>();
         ByteBuffer earlier = parts;
+        BooleanSupplier spent = writer.pace.slice();
         largeBytes = 0;
         parts = NO_BYTES;
         for (OfferedEvent event : next.getEventsList()) {
@@ -217,8 +219,11 @@ final class OfferReader {
             // The delay is left out, since it may end before the machine looks.
             boolean needed =
                     view.strays().needsBytes(input(event, 0), event.getType(), source, below);
-            ByteBuffer bytes = needed && wanted.isEmpty() ? join(earlier, event) : NO_BYTES;
-            if (needed && !bytes.hasRemaining()) {
+            // The rest of a page that has changed many rows is asked for again.
+            boolean later = wanted.isEmpty() && spent.getAsBoolean();
+            ByteBuffer bytes =
+                    needed && wanted.isEmpty() && !later ? join(earlier, event) : NO_BYTES;
+            if (later || (needed && !bytes.hasRemaining())) {
                 // A large event comes alone.
                 if (wanted.isEmpty() || largeBytes + event.getLargeBytes() == 0) {
                     wanted.add(event.getOffset());

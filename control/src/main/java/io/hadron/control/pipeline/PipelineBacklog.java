@@ -3,20 +3,16 @@ package io.hadron.control.pipeline;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.Graph;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.pipeline.PipelinesView;
 import io.hadron.proto.wire.ObjectBacklog;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Reports the unfinished work of the pipelines of a partition. Shard thread only. */
 record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
@@ -49,18 +45,11 @@ record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
     private static ObjectBacklog.Builder of(PipelineView view) {
         Map<String, Long> outputs = new TreeMap<>();
         Map<String, Long> stages = new TreeMap<>();
-        record Left(Graph graph, BitSet stages) {}
-        view.instances(0, false)
-                .filter(instance -> !instance.phase().isEnded())
-                .collect(
-                        Collectors.groupingBy(
-                                instance -> new Left(instance.graph(), instance.stagesLeft()),
-                                LinkedHashMap::new,
-                                Collectors.counting()))
+        view.stagesLeft()
                 .forEach((left, count) -> {
                     Set<String> streams = new TreeSet<>();
                     for (StageSpec stage :
-                            left.stages.stream().mapToObj(left.graph::stage).toList()) {
+                            left.stages().stream().mapToObj(left.graph()::stage).toList()) {
                         stages.merge(stage.name(), count, Long::sum);
                         stage.streams().forEach(stream -> streams.add(stream.toString()));
                     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * had a pipeline. Shard thread only.
  */
 public final class PipelineDriver implements LogMachine {
-    private final StoredPipelines stored = new StoredPipelines();
+    private final StoredPipelines stored;
     private final ConsumerJournal journal;
     private final StreamController partition;
     private final PipelineServices services;
@@ -38,6 +38,7 @@ public final class PipelineDriver implements LogMachine {
             PipelineServices services,
             Consumer<RuntimeException> onDefect) {
         this.journal = journal;
+        this.stored = new StoredPipelines(services.traffic()::instancesDecoded);
         this.partition = partition;
         this.services = services;
         this.onDefect = onDefect;
@@ -158,7 +159,7 @@ public final class PipelineDriver implements LogMachine {
                 : new PipelineBacklog(view(), partition).trimWarnings(lowMark);
     }
 
-    private PipelinesView view() {
+    PipelinesView view() {
         return stored.machine().view();
     }
 }

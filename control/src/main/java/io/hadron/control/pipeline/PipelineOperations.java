@@ -8,10 +8,12 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.InstanceFinder;
 import io.hadron.core.pipeline.InstanceView;
 import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineLimits;
 import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.rows.DamagedRowException;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.InstancesRequest;
@@ -27,6 +29,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -44,8 +47,8 @@ public final class PipelineOperations {
     static final long LIST_BYTES_PER_REQUEST = 8 << 20;
 
     private static final int MOST_ROWS = 200;
-    private static final long STRAYS_SHOWN_MS = 3_600_000;
-    private static final int SCANNED_PER_REQUEST = 10_000;
+
+    private static final int SCANNED_PER_REQUEST = 4_000;
 
     private final PipelineWriter writer;
     private final Function<ObjectId, @Nullable String> problems;
@@ -118,21 +121,11 @@ public final class PipelineOperations {
                 at,
                 reply,
                 (id, view) -> {
-                    PipelineFigures figures = withRecentStrays(figures(id, view));
+                    PipelineFigures figures =
+                            StrayFigures.withRecent(
+                                    figures(id, view), writer.services.clock().wallMs());
                     afterCommit(reply, () -> reply.answer(figures));
                 });
-    }
-
-    /** Nothing takes a stray event back, so its finding ends with time. */
-    private PipelineFigures withRecentStrays(PipelineFigures figures) {
-        long sinceMs = writer.services.clock().wallMs() - STRAYS_SHOWN_MS;
-        return figures.toBuilder()
-                .clearStrays()
-                .addAllStrays(
-                        figures.getStraysList().stream()
-                                .filter(stray -> stray.getAtMs() >= sinceMs)
-                                .toList())
-                .build();
     }
 
     /** Returns the figures of all pipelines by name, including entries that are not committed. */
@@ -181,13 +174,18 @@ public final class PipelineOperations {
         List<InstanceView> found = new ArrayList<>();
         long bytes = 0;
         long listBytes = 0;
-        Iterator<InstanceView> all =
-                (request.hasDownFrom()
-                                ? view.instancesDownFrom(request.getDownFrom(), request.getParked())
-                                : view.instances(request.getFrom(), request.getParked()))
-                        .iterator();
+        Iterator<Long> all =
+                new InstanceFinder(
+                                request.getParked(),
+                                request.hasKey() ? OptionalLong.of(keyHash) : OptionalLong.empty(),
+                                request.getState(),
+                                request.getStage())
+                        .offsets(
+                                view,
+                                request.hasDownFrom() ? request.getDownFrom() : request.getFrom(),
+                                request.hasDownFrom());
         for (int scanned = 0; all.hasNext(); scanned++) {
-            InstanceView instance = all.next();
+            InstanceView instance = Objects.requireNonNull(view.instance(all.next()));
             if (found.size() == limit
                     || scanned == SCANNED_PER_REQUEST
                     || listBytes > LIST_BYTES_PER_REQUEST
@@ -260,7 +258,12 @@ public final class PipelineOperations {
                 refusal(request.getAt()) == null
                         ? writer.view.pipeline(new ObjectId(request.getAt().getPipeline()))
                         : null;
-        InstanceView instance = view == null ? null : view.instance(request.getOffset());
+        InstanceView instance;
+        try {
+            instance = view == null ? null : view.instance(request.getOffset());
+        } catch (DamagedRowException _) {
+            return List.of(); // the term has ended, so the order is refused
+        }
         Set<String> given =
                 request.getResult().getOutputsList().stream()
                         .map(TaskOutput::getName)

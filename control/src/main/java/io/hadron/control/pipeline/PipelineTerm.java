@@ -63,6 +63,7 @@ public final class PipelineTerm {
     private final PipelineOperations operations;
     private final SortedMap<ObjectId, StartPump> pumps = new TreeMap<>();
     private final Map<Worker, WorkerChannel> channels = new LinkedHashMap<>();
+    private long deadlineMs;
 
     /** Returns the pipelines of the schema that read the partition. */
     public static List<PipelineInfo> defined(StreamController partition) {
@@ -248,25 +249,26 @@ public final class PipelineTerm {
         }
         WorkerChannel opened = new WorkerChannel(worker, feed, writer, request.getLists());
         channels.put(worker, opened);
-        StageOpened answer =
+        StageOpened.Builder answer =
                 StageOpened.newBuilder()
                         .setPulls(request.getPulls())
-                        .setResumes(writer.view.isSafeguarded())
-                        .addAllResumed(reports.resume(worker, request.getResumeList()))
-                        .build();
+                        .setResumes(writer.view.isSafeguarded());
+        if (!writer.change(
+                () -> answer.addAllResumed(reports.resume(worker, request.getResumeList())))) {
+            return opened; // the end of the term ends the channel
+        }
         if (answer.getResumedCount() == 0) {
-            feed.opened(answer);
+            feed.opened(answer.build());
         } else {
             // A result that is applied may not be committed yet. Tasks follow this answer.
             writer.afterCommit(
                     () -> {
                         if (!opened.isClosed()) {
-                            feed.opened(answer);
+                            feed.opened(answer.build());
                         }
                     },
                     () -> {});
         }
-        writer.queueFlush();
         return opened;
     }
 
@@ -280,7 +282,9 @@ public final class PipelineTerm {
             TaskReportRequest request,
             List<ReportedOutput> bytes,
             Reply<TaskReportResponse> reply) {
-        if (from.isClosed()) {
+        if (writer.needsOwnThread()) {
+            writer.shard.execute(() -> report(from, request, bytes, reply));
+        } else if (from.isClosed()) {
             reply.fail(Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the worker's channel has ended"));
         } else if (!writer.change(() -> reports.take(from, request, bytes, reply))) {
             reply.fail(lost(writer));
@@ -315,6 +319,10 @@ public final class PipelineTerm {
 
     /** Takes a message of another partition. The sender repeats one that comes too early. */
     public void received(EventMessage message) {
+        if (writer.needsOwnThread()) {
+            writer.shard.execute(() -> received(message));
+            return;
+        }
         ObjectId id = new ObjectId(message.getPipeline());
         if (message.hasAdded() || message.hasPaused()) {
             boolean _ = writer.change(() -> added.received(id, message));
@@ -345,6 +353,9 @@ public final class PipelineTerm {
         if (level >= FeatureLevel.OUTCOMES) {
             writer.step(new PipelineInput.Safeguard());
         }
+        if (level >= FeatureLevel.JOURNAL) {
+            writer.step(new PipelineInput.BeginRows());
+        }
         long origin = level < FeatureLevel.SURVIVAL ? 0 : partition.originAt(Long.MAX_VALUE);
         if (origin != 0 && partition.originAt(0) == 0) {
             writer.step(new PipelineInput.Salt(origin));
@@ -353,8 +364,9 @@ public final class PipelineTerm {
 
     private void endTurn() {
         followLevel();
+        long wakeMs = writer.pace.beginTurn();
         writer.step(new PipelineInput.TimePassed(writer.services.clock().wallAheadMs()));
-        long wakeMs = Long.MAX_VALUE;
+
         boolean held = false;
         for (Map.Entry<ObjectId, StartPump> each : pumps.entrySet()) {
             if (!imports.run(each.getKey())) {
@@ -370,7 +382,17 @@ public final class PipelineTerm {
         exports.run();
         channels.values().forEach(WorkerChannel::send);
         writer.write();
-        deadline.set(held ? wakeMs : Math.min(wakeMs, machine.nextDeadlineMs()));
+        deadlineMs = held ? wakeMs : Math.min(wakeMs, machine.nextDeadlineMs());
+        deadline.set(deadlineMs);
+    }
+
+    /** Returns the time of the next work; 0 while workers are connected or a problem lasts. */
+    long idleUntilMs() {
+        return channels.isEmpty()
+                        && !machine.wantsCheckpoint()
+                        && pumps.keySet().stream().allMatch(id -> problem(id) == null)
+                ? deadlineMs
+                : 0;
     }
 
     private void send(List<Task> tasks) {

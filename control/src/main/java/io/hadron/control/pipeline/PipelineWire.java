@@ -48,6 +48,7 @@ final class PipelineWire {
                         .setDuplicates(flow.duplicates())
                         .setUnclaimed(flow.unclaimed())
                         .setKeyedOpen(view.findsByKey() ? counts.open() : 0)
+                        .setRows(view.rows())
                         .setUnmatched(view.unmatched())
                         .setUnplaced(view.unplaced());
         for (PipelineView.Stage stage : view.stages()) {

@@ -13,6 +13,7 @@ import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.PipelineOutcome;
 import io.hadron.core.pipeline.PipelineStep;
 import io.hadron.core.pipeline.PipelinesView;
+import io.hadron.core.rows.DamagedRowException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
@@ -38,6 +39,7 @@ final class PipelineWriter {
     final LargePayloads large;
     final ReplicaLog log;
     final Shard shard;
+    final RowPace pace = new RowPace(this);
     final OutputHold hold = new OutputHold(this);
 
     private final ConsumerJournal journal;
@@ -117,7 +119,12 @@ final class PipelineWriter {
     }
 
     boolean isEnded() {
-        return ended;
+        return ended || journal.badRow() != null;
+    }
+
+    /** Tells whether work must move to the shard's own thread, since it may read rows. */
+    boolean needsOwnThread() {
+        return shard.isBorrowed() && view.mayReadRows();
     }
 
     /**
@@ -135,6 +142,10 @@ final class PipelineWriter {
     private boolean guard(Runnable action) {
         if (!ended) {
             try {
+                DamagedRowException damage = journal.badRow();
+                if (damage != null) {
+                    throw damage;
+                }
                 action.run();
             } catch (RuntimeException e) {
                 ended = true;
@@ -147,10 +158,16 @@ final class PipelineWriter {
     void queueFlush() {
         if (!flushQueued && !ended) {
             flushQueued = true;
-            shard.atTurnEnd(() -> {
-                flushQueued = false;
-                boolean _ = guard(performer::flush);
-            });
+            shard.atTurnEnd(this::flush);
+        }
+    }
+
+    private void flush() {
+        if (needsOwnThread()) {
+            shard.execute(() -> shard.atTurnEnd(this::flush));
+        } else {
+            flushQueued = false;
+            boolean _ = guard(performer::flush);
         }
     }
 
@@ -183,7 +200,7 @@ final class PipelineWriter {
     }
 
     void appendAll() {
-        if (open.bytes() > 0) {
+        if (open.bytes() > 0 && journal.badRow() == null) {
             stored.appended(parts.append(open, nowMs()));
             long offset = log.endOffset();
             byte[] record = open.seal(offset);

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,7 @@ final class StartPump implements InputReader.Receiver {
     private final EventScout scout;
     private final WaitLimits limits;
     private final IdHorizon horizon;
+    private final RowLimits rows;
     private final IdBackfill backfill;
 
     private List<TypePattern> triggers = List.of();
@@ -84,6 +86,7 @@ final class StartPump implements InputReader.Receiver {
         this.scout = new EventScout(id, writer, this::matches);
         this.exchange = new EventExchange(new Siblings(id, writer, times));
         this.hold = new TransactionHold(partition);
+        this.rows = new RowLimits(id, writer);
         this.horizon = new IdHorizon(id, writer);
         this.backfill = new IdBackfill(id, writer);
         this.limits = new WaitLimits(id, writer, scout, exchange);
@@ -112,6 +115,16 @@ final class StartPump implements InputReader.Receiver {
                     + unserved
                     + " wait, because its workers are too old to keep their idempotency keys. Start a worker with a client of this version";
         }
+        String lack = isHeld(view) ? rows.lackOfDisk(view) : null;
+        problem = rows.problem(view);
+        if (lack != null) {
+            return "events wait in the stream, because "
+                    + lack
+                    + (problem == null ? "" : ". Also, " + problem);
+        }
+        if (problem != null) {
+            return problem;
+        }
         return isHeld(view)
                 ? "events wait in the stream, because open instances fill their part of the node's heap."
                         + remedy(view)
@@ -129,6 +142,9 @@ final class StartPump implements InputReader.Receiver {
      * one.
      */
     private int room(PipelineView view) {
+        if (rows.lackOfDisk(view) != null) {
+            return 0;
+        }
         long own = view.openBytes();
         long fit = partition.heap().backlogRoom(own) / view.instanceBytes();
         return (int) Math.min(view.room(), own == 0 ? Math.max(1, fit) : fit);
@@ -161,8 +177,11 @@ final class StartPump implements InputReader.Receiver {
         if (view.waits().listens()) {
             exchange.siblings.times.observe();
         }
+        rows.pace(view);
         if (view.waits().lacksIds()) {
-            backfill.run(view);
+            if (!writer.pace.waits()) {
+                backfill.run(view);
+            }
             return Long.MAX_VALUE;
         }
         long wakeMs = Math.min(readOn(view), horizon.run(view));
@@ -183,7 +202,7 @@ final class StartPump implements InputReader.Receiver {
         if (from < to && holdsLarge) {
             forget(); // its memory is counted only for this turn
         }
-        if (view.isPaused()) {
+        if (view.isPaused() || writer.pace.waits()) {
             return Long.MAX_VALUE;
         }
         if (view.waits().rereadFrom() >= 0) {
@@ -192,7 +211,7 @@ final class StartPump implements InputReader.Receiver {
                     && (scout.isRereading() || room(view) == 0 || decidedRange(view) == null)) {
                 scout.reread(view);
             }
-        } else if (view.waits().listens() && room(view) == 0) {
+        } else if (view.waits().listens() && room(view) == 0 && rows.allowsScout(view)) {
             scout.readAhead(view);
         }
         return limits.run(view);
@@ -214,12 +233,15 @@ final class StartPump implements InputReader.Receiver {
             triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();
             forget();
         }
+        if (writer.pace.waits() || view.isWaking()) {
+            return;
+        }
         if (from == to && room(view) > 0) {
             read(view);
         }
         int room = room(view);
         if (from < to && room > 0) {
-            start(room, view);
+            start(Math.min(room, view.startsPerTurn()), view);
         }
         // Other partitions free heap without a notice to this one.
         if (!awaitsHeap && ((view.room() > 0 && room(view) == 0) || waitsForListRoom(view))) {
@@ -231,7 +253,8 @@ final class StartPump implements InputReader.Receiver {
     /** An awaited event follows the starts of all earlier instances. */
     private void start(int room, PipelineView view) {
         int left = room;
-        while (from < to && left > 0) {
+        BooleanSupplier spent = writer.pace.slice();
+        while (from < to && left > 0 && !spent.getAsBoolean()) {
             if (!awaited.isEmpty() && awaited.element().event().offset() == from) {
                 exchange.reached(awaited.remove(), reader.producerId(from), view);
             }

@@ -35,6 +35,12 @@ public final class StateExports {
     /** A team beyond its share of the heap loses the sessions that are idle for this long. */
     private static final long CROWDED_IDLE_MS = 60_000;
 
+    /** The part of the heap for the changes of one session, and for its freeze. */
+    private static final int HEAP_SHARE = 8;
+
+    /** A session is counted again when its changes have grown by this much. */
+    private static final int GROWTH_BYTES = 256 << 10;
+
     private final PipelineWriter writer;
     private final PipelineMachine machine;
     private final OutputSender outputs;
@@ -48,6 +54,7 @@ public final class StateExports {
         final CopySession<StatePage> calls = new CopySession<>(writer);
         final long holder = ++lastHolder;
         long countedBytes;
+        long countedChangeBytes;
 
         /** The step that waits for its moment to freeze. */
         @Nullable StateStep freezing;
@@ -63,6 +70,16 @@ public final class StateExports {
             long bytes = sessions.contains(this) ? SESSION_BYTES + export.heapBytes() : 0;
             writer.partition.heap().addExport(team, bytes - countedBytes);
             countedBytes = bytes;
+            countedChangeBytes = export.changeBytes();
+        }
+
+        /** Rows may change in any number, so a reader that is too far behind must begin again. */
+        boolean hasOutgrown() {
+            if (export.changeBytes() < countedChangeBytes + GROWTH_BYTES) {
+                return false;
+            }
+            count();
+            return !fits() || countedChangeBytes > mostBytes();
         }
 
         /** A session alone always fits, so that a pipeline of any size can be copied. */
@@ -116,6 +133,10 @@ public final class StateExports {
         } else if (session.calls.begin(question.getCall(), reply)) {
             step(session, question.getStep());
         }
+    }
+
+    private long mostBytes() {
+        return writer.log.sizes().heapBytes() / HEAP_SHARE;
     }
 
     private static Failure full(Team team) {
@@ -190,7 +211,7 @@ public final class StateExports {
     void run() {
         for (Session session : List.copyOf(sessions)) {
             PipelineView view = writer.view.pipeline(session.pipeline);
-            if (view == null) {
+            if (view == null || session.hasOutgrown()) {
                 close(session, CopySession.unknown(writer));
             } else if (session.freezing != null) {
                 tryFreeze(session, view);
@@ -211,7 +232,7 @@ public final class StateExports {
                                     "its outputs or its copy are under way"));
         } else if (!session.fits()) {
             refuse(session, full(session.team));
-        } else if (!session.export.canFreeze()) {
+        } else if (!session.export.canFreeze(mostBytes())) {
             refuse(session, ErrorCode.OVERLOADED, view, "has changed too much since it was read");
         } else if (!view.isMerging() && !(holds && outputs.isInDoubt(session.pipeline))) {
             session.freezing = null;

@@ -18,6 +18,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.StateInstall;
 import io.hadron.proto.wire.StateInstalled;
+import io.hadron.storage.SpaceState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StateImports {
     private static final Logger LOG = LoggerFactory.getLogger(StateImports.class);
-    private static final int MERGED_PER_TURN = 4_096;
+    private static final int MERGED_PER_TURN = 1_024;
 
     /** Such a round is taken whatever the heap, since it may be the one that frees it. */
     private static final long SMALL_ROUND_BYTES = 256 << 10;
@@ -54,8 +55,13 @@ public final class StateImports {
         final CopySession<StateInstalled> calls = new CopySession<>(writer);
         LargePayloads.@Nullable Lease lease;
 
-        /** The answer to the last page of a round waits for the merge. */
+        /**
+         * The answer to a page waits for a due checkpoint, and at the end of a round for the merge.
+         */
+        boolean unanswered;
+
         boolean ending;
+        boolean committing;
 
         Session(ObjectId pipeline, long id) {
             this.pipeline = pipeline;
@@ -93,10 +99,19 @@ public final class StateImports {
             sessions.put(pipeline, session);
             watch(session);
         }
+        PipelineView view = Objects.requireNonNull(writer.view.pipeline(pipeline));
+        if (session.unanswered && view.isMerging()) {
+            session.calls.touch();
+            reply.fail(
+                    failure(
+                            ErrorCode.UNAVAILABLE,
+                            view,
+                            "has arrived, and its instances are being installed"));
+            return;
+        }
         if (!session.calls.begin(install.getCall(), reply)) {
             return;
         }
-        PipelineView view = Objects.requireNonNull(writer.view.pipeline(pipeline));
         CopyPage page;
         try {
             page = CopyPage.decode(install.getData().asReadOnlyByteBuffer());
@@ -115,19 +130,51 @@ public final class StateImports {
             session.calls.fail(obstacle);
             return;
         }
-        String problem = session.pages.take(page, writable);
+        session.unanswered = true;
+        session.ending = page.endsRound();
+        taken(session, view, session.pages.take(page, writable));
+    }
+
+    /** Follows each piece of a page. */
+    private void taken(Session session, PipelineView view, @Nullable String problem) {
         if (problem != null) {
-            close(pipeline, failure(ErrorCode.INVALID_REQUEST, view, "is refused: " + problem));
+            close(
+                    session.pipeline,
+                    failure(ErrorCode.INVALID_REQUEST, view, "is refused: " + problem));
             return;
         }
-        if (session.lease != null && !session.pages.holdsLarge()) {
+        if (session.pages.isBusy()) {
+            session.committing = true;
+            goOnAfterCommit(() -> session.committing = false);
+        } else if (session.lease != null && !session.pages.holdsLarge()) {
             writer.afterWritten(session.lease::close);
             session.lease = null;
         }
         writer.limit();
-        session.ending = page.endsRound();
-        if (!session.ending) {
-            answer(session, StateInstalled.getDefaultInstance());
+    }
+
+    /** Waiting for each commit keeps the other replicas from replaying all pieces at once. */
+    private void goOnAfterCommit(Runnable committed) {
+        writer.afterCommit(
+                () -> {
+                    committed.run();
+                    writer.shard.execute(writer::queueFlush);
+                },
+                () -> {});
+    }
+
+    private void advance(Session session, PipelineView view) {
+        if (session.pages.isBusy()) {
+            taken(session, view, session.pages.goOn());
+            writer.shard.execute(writer::queueFlush);
+        } else {
+            session.unanswered = false;
+            answer(
+                    session,
+                    StateInstalled.newBuilder()
+                            .setComplete(session.ending)
+                            .setOpen(session.ending ? view.counts().open() : 0)
+                            .build());
         }
     }
 
@@ -141,6 +188,14 @@ public final class StateImports {
                     ErrorCode.UNAVAILABLE,
                     view,
                     "waits for the records below offset " + page.inputEnd());
+        }
+        if (!page.endsRound()
+                && view.stagedBytes() > 0
+                && writer.shard.store().health().space() == SpaceState.FULL) {
+            return failure(
+                    ErrorCode.UNAVAILABLE,
+                    view,
+                    "waits, because the disk of node " + writer.log.node() + " is full");
         }
         String lack = page.largeBytes() > 0 ? writer.large.lackOfHeap(page.largeBytes()) : null;
         if (lack != null || !fits(view, page)) {
@@ -172,26 +227,14 @@ public final class StateImports {
         PipelineView view = Objects.requireNonNull(writer.view.pipeline(pipeline));
         SchemaObject.PipelineInfo info = writer.metadata().pipeline(pipeline);
         boolean follows = follows(writer.partition, info);
-        if (view.isMerging() && !mergeCommitting) {
-            // Waiting for each commit keeps the other replicas from replaying all pieces at once.
+        if (view.isMerging() && !mergeCommitting && !writer.pace.waits()) {
             mergeCommitting = true;
             writer.step(new PipelineInput.MergeCopy(pipeline, MERGED_PER_TURN));
-            writer.afterCommit(
-                    () -> {
-                        mergeCommitting = false;
-                        writer.shard.execute(writer::queueFlush);
-                    },
-                    () -> {});
+            goOnAfterCommit(() -> mergeCommitting = false);
         }
         Session session = view.isMerging() ? null : sessions.get(pipeline);
-        if (session != null && session.ending) {
-            session.ending = false;
-            answer(
-                    session,
-                    StateInstalled.newBuilder()
-                            .setComplete(true)
-                            .setOpen(view.counts().open())
-                            .build());
+        if (session != null && session.unanswered && !session.committing && !writer.pace.waits()) {
+            advance(session, view);
         }
         if (info != null && info.mirror() && !view.isFollowing() && view.counts().started() == 0) {
             writer.step(new PipelineInput.Follow(pipeline));

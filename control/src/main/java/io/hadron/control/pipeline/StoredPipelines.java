@@ -6,6 +6,7 @@ import io.hadron.core.pipeline.PayloadParts;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.PipelineRecords;
 import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -17,11 +18,20 @@ final class StoredPipelines implements StoredMachine {
     /** A replay skips parts, so they count less for the next snapshot. */
     private static final int PART_WEIGHT = 8;
 
-    private PipelineMachine machine = PipelineMachine.create();
+    private Rows rows = Rows.none();
+    private PipelineMachine machine = PipelineMachine.create(rows);
+    private final LongConsumer onDecoded;
     private long partBytes;
 
     /** The first of the parts whose record has not come yet. A snapshot must not trim them. */
     private long partsFrom = Long.MAX_VALUE;
+
+    /**
+     * @param onDecoded gets numbers of resting instances that were decoded
+     */
+    StoredPipelines(LongConsumer onDecoded) {
+        this.onDecoded = onDecoded;
+    }
 
     /** The leader has appended a record, after parts of this size. */
     void appended(long bytesOfParts) {
@@ -47,7 +57,28 @@ final class StoredPipelines implements StoredMachine {
     public void clear() {
         partBytes = 0;
         partsFrom = Long.MAX_VALUE;
-        machine = PipelineMachine.create();
+        use(Rows.none());
+    }
+
+    @Override
+    public void use(Rows stored) {
+        rows = stored;
+        machine = PipelineMachine.create(stored);
+    }
+
+    @Override
+    public boolean wantsCheckpoint() {
+        return machine.wantsCheckpoint();
+    }
+
+    @Override
+    public boolean isCrowded() {
+        return machine.view().isCrowded();
+    }
+
+    @Override
+    public boolean mayReadRows() {
+        return machine.view().mayReadRows();
     }
 
     @Override
@@ -57,7 +88,7 @@ final class StoredPipelines implements StoredMachine {
 
     @Override
     public void restore(ByteBuffer snapshot, LongConsumer onGrowth) {
-        machine = PipelineMachine.restore(snapshot, onGrowth);
+        machine = PipelineMachine.restore(snapshot, rows, onGrowth);
     }
 
     @Override
@@ -94,8 +125,12 @@ final class StoredPipelines implements StoredMachine {
 
     @Override
     public Heap heap() {
-        long open = 0;
-        long held = 0;
+        long decoded = machine.takeDecoded();
+        if (decoded > 0) {
+            onDecoded.accept(decoded);
+        }
+        long held = rows.heapBytes();
+        long open = held;
         long history = 0;
         Set<ObjectId> ids = machine.view().ids();
         for (ObjectId id : ids) {
@@ -105,5 +140,10 @@ final class StoredPipelines implements StoredMachine {
             history += view.historyBytes() + view.triggerIds().heapBytes();
         }
         return new Heap(held, open - held, history, ids.size());
+    }
+
+    @Override
+    public long rowBytes() {
+        return machine.view().rowBytes();
     }
 }

@@ -6,6 +6,8 @@ import io.hadron.proto.wire.PipelineFigures;
 
 /** Reports the events that have missed their instance. */
 final class StrayFigures {
+    private static final long SHOWN_MS = 3_600_000;
+
     private StrayFigures() {}
 
     static void addTo(PipelineFigures.Builder figures, PipelineView view) {
@@ -19,5 +21,16 @@ final class StrayFigures {
                     .setProducer(stray.producer())
                     .setAtMs(stray.atMs());
         }
+    }
+
+    /** Nothing takes a stray event back, so its finding ends with time. */
+    static PipelineFigures withRecent(PipelineFigures figures, long wallMs) {
+        return figures.toBuilder()
+                .clearStrays()
+                .addAllStrays(
+                        figures.getStraysList().stream()
+                                .filter(stray -> stray.getAtMs() >= wallMs - SHOWN_MS)
+                                .toList())
+                .build();
     }
 }

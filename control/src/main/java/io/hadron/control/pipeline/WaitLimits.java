@@ -40,7 +40,7 @@ final class WaitLimits {
      */
     long run(PipelineView view) {
         WaitsView waits = view.waits();
-        if (waits.nextEndMs() == Long.MAX_VALUE) {
+        if (waits.nextEndMs() == Long.MAX_VALUE || writer.view.awaitsOutputs(id)) {
             return Long.MAX_VALUE;
         }
         long wallMs = writer.services.clock().wallMs();

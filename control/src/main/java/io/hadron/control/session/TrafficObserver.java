@@ -63,4 +63,7 @@ public interface TrafficObserver {
 
     /** A worker has reported the end of an attempt at a stage, which took this long. */
     default void stageEnded(String pipeline, String stage, boolean done, long millis) {}
+
+    /** A replica has decoded resting instances, from a snapshot or from their rows. */
+    default void instancesDecoded(long count) {}
 }

@@ -70,6 +70,8 @@ public final class HeapAccount {
     private static final class Tenant {
         final AtomicLongArray used = new AtomicLongArray(USES);
 
+        final AtomicLong rowBytes = new AtomicLong();
+
         /** Guarded by the map's lock for the namespace. */
         int replicas;
     }
@@ -81,6 +83,7 @@ public final class HeapAccount {
         private final Tenant tenant;
         private final long[] own = new long[USES];
         private long sum;
+        private long rowBytes;
         private boolean closed;
 
         private Share(long group, NamespaceName namespace) {
@@ -135,6 +138,18 @@ public final class HeapAccount {
                             && HeapAccount.this.admits(heapBytes, use, bytes - heapBytes / 64));
         }
 
+        /** Counts the state that has moved from the heap to the disk. */
+        public void setRowBytes(long bytes) {
+            if (bytes != rowBytes && !closed) {
+                tenant.rowBytes.addAndGet(bytes - rowBytes);
+                rowBytes = bytes;
+            }
+        }
+
+        public long namespaceRowBytes() {
+            return tenant.rowBytes.get();
+        }
+
         public long bytes() {
             return sum;
         }
@@ -152,6 +167,7 @@ public final class HeapAccount {
                 for (Use use : Use.values()) {
                     set(use, 0);
                 }
+                setRowBytes(0);
                 replicas.decrementAndGet();
                 tenants.computeIfPresent(
                         namespace, (_, left) -> --left.replicas == 0 ? null : left);

@@ -44,7 +44,7 @@ public abstract class Shard implements Executor {
      */
     protected Shard(Store store, long tailBytes) {
         this.store = store;
-        this.tails = new TailCache(tailBytes);
+        this.tails = new TailCache(tailBytes, sweep -> schedule(TailCache.SWEEP_MS, sweep));
     }
 
     // ------------------------------------------------------------------ for subclasses

@@ -19,6 +19,9 @@ final class BatchesAwaitingTerm {
 
     private static final long LONGEST_MS = 500;
 
+    /** A refusal would roll back a transaction, although no node has failed just now. */
+    private static final long LONGEST_WAKE_MS = 2_000;
+
     private record HeldCall(ProduceCall call, long untilNanos, long deadlineNanos) {}
 
     private static final int CHECK_MS = 20;
@@ -46,12 +49,13 @@ final class BatchesAwaitingTerm {
     }
 
     /** Takes over the call, or returns false if there is no room for it. */
-    boolean add(ProduceCall call) {
+    boolean add(ProduceCall call, boolean dormant) {
         long nowNanos = shard.nanoTime();
         if (calls.size() >= MOST || !budget.take(call.batch().sizeBytes())) {
             return false;
         }
-        long longest = nowNanos + TimeUnit.MILLISECONDS.toNanos(LONGEST_MS);
+        long longest =
+                nowNanos + TimeUnit.MILLISECONDS.toNanos(dormant ? LONGEST_WAKE_MS : LONGEST_MS);
         long deadline = call.deadlineNanos(nowNanos);
         calls.add(new HeldCall(call, deadline - longest < 0 ? deadline : longest, deadline));
         if (!checked) {

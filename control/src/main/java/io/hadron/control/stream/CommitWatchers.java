@@ -35,6 +35,10 @@ final class CommitWatchers {
         return listener;
     }
 
+    boolean hasReaders() {
+        return !waiting.isEmpty();
+    }
+
     void stopWaiting(PartitionReader reader) {
         waiting.remove(reader);
     }

@@ -257,6 +257,10 @@ public final class Compaction implements LogCleaning.Listener {
         return passEnd;
     }
 
+    boolean awaitsPurge() {
+        return isActive() && machine.clean().firstPurgeable() != Long.MAX_VALUE;
+    }
+
     public Marks marks() {
         return machine.offer();
     }

@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -81,7 +82,7 @@ public final class DiskSurvey {
         long sum = 0;
         for (ControlGroup partition : view.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
             long group = partition.id().value();
-            boolean leads = partition.leader().equals(self);
+            boolean leads = Dormancy.contact(view, partition).equals(self);
             Long known = leads ? null : reported.get(group);
             long bytes = known == null ? storedBytes.applyAsLong(group) : known;
             if (leads) {

@@ -80,6 +80,11 @@ public final class PartitionHeap {
         return account.admitsExport(partition.log().sizes().heapBytes(), team, exceptBytes);
     }
 
+    /** Returns the disk space for the resting instances of the namespace on this node. */
+    public long namespaceRowBytes() {
+        return share.namespaceRowBytes();
+    }
+
     public ListRoom listRoom() {
         return account.listRoom(heapBytes());
     }

@@ -85,6 +85,10 @@ final class PartitionTrims {
     }
 
     private void retain(long from) {
+        if (partition.rest().isStandIn()
+                && partition.visible().beforeStarts(from) > partition.log().lowMark()) {
+            partition.rest().wake();
+        }
         if (partition.isServing() && partition.place().name().equals(SystemStreams.EVENTS)) {
             // The last record tells the next leader where to continue.
             before(Math.min(from, partition.lastRecordOffset()), _ -> {});

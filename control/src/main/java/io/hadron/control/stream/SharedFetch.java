@@ -19,6 +19,9 @@ public final class SharedFetch {
     private static final int MAX_BYTES = 16 << 20;
     private static final int MAX_WAIT_MS = 60_000;
 
+    /** A fetch of at most this many partitions is short enough for the caller's thread. */
+    private static final int FEW_PARTITIONS = 16;
+
     /**
      * @param minBytes the fetch waits until it has found this much, for at most {@code maxWaitMs}
      * @param maxBytes only the first batch of the answer may exceed this or a partition's limit
@@ -72,7 +75,11 @@ public final class SharedFetch {
 
     public void start() {
         running.set(shards.size() + 1);
-        shards.forEach((shard, task) -> shard.execute(task::start));
+        if (parts.size() <= FEW_PARTITIONS) {
+            shards.forEach((shard, task) -> shard.executeHere(task::start));
+        } else {
+            shards.forEach((shard, task) -> shard.execute(task::start));
+        }
         shardEnded();
     }
 

@@ -35,6 +35,7 @@ public final class StreamController implements LogListener {
     private final ServingState serving;
     private final CommitWatchers watchers = new CommitWatchers(this);
     private final Losses losses = new Losses(this);
+    private final PartitionRest rest = new PartitionRest(this);
     private final ReplicaLog log;
     private final PartitionHeap heap;
     private final PartitionTables tables;
@@ -96,7 +97,7 @@ public final class StreamController implements LogListener {
         if (isServing() && !losses.holdsRecords()) {
             awaitingTerm.drain();
             admission.admit(call);
-        } else if (!serving.isComing() || !awaitingTerm.add(call)) {
+        } else if (!serving.isComing() || !awaitingTerm.add(call, rest.isDormant())) {
             admit(call);
         }
     }
@@ -108,6 +109,10 @@ public final class StreamController implements LogListener {
         } else {
             admission.admit(call);
         }
+    }
+
+    public PartitionRest rest() {
+        return rest;
     }
 
     public Losses losses() {
@@ -352,6 +357,8 @@ public final class StreamController implements LogListener {
         heap.count();
         if (isServing()) {
             trims.trimTo(intents().floor());
+            trims.enforce(spec.retention());
+        } else if (rest.isStandIn()) {
             trims.enforce(spec.retention());
         }
     }

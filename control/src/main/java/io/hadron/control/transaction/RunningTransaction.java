@@ -318,7 +318,11 @@ final class RunningTransaction {
             ControlGroup asked =
                     number < oldest.first() ? null : oldest.targets().get(number - oldest.first());
             ControlGroup now = view.controlGroup(new ControlGroupId(statements.group(number)));
-            if (now == null || (asked != null && !asked.leader().equals(now.leader()))) {
+            // The batch for a dormant partition may have gone to its stand-in.
+            if (now == null
+                    || (asked != null
+                            && !asked.isDormant()
+                            && !asked.leader().equals(now.leader()))) {
                 doom(
                         Failures.of(
                                 ErrorCode.LEADER_CHANGED,

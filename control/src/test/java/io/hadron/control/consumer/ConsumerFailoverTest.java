@@ -123,6 +123,44 @@ class ConsumerFailoverTest {
     }
 
     @Test
+    void aCallerWithoutEntriesOfItsOwnSendsTheHeldAcks() throws InterruptedException {
+        try (ReplicaCluster cluster = cluster()) {
+            ReplicaNode.Life leader = cluster.serving();
+            ConsumerController consumers = leader.consumers;
+            cluster.until(
+                    "the group is defined",
+                    () ->
+                            leader.ask(() ->
+                                    consumers.isLeading()
+                                            && consumers.machine().progress(GROUP) != null));
+            new ReplicaProducer(cluster, new History(), 1, AckLevel.MAJORITY).produceOne();
+            long member =
+                    leader.ask(() ->
+                            consumers.channels().open(leader.session.channel(1), GROUP, "m", 50));
+            cluster.until("a delivery", () -> !leader.session.deliveries().isEmpty());
+            SettleRequest unawaited =
+                    settle(leader.session.deliveries().getFirst(), Verdict.ACK)
+                            .setUnawaited(true)
+                            .build();
+
+            // No timer of the shard runs between these turns.
+            int releases =
+                    leader.ask(() -> {
+                        leader.shard.borrow(() -> {});
+                        leader.shard.borrow(() ->
+                                new Settlements(consumers, TrafficObserver.NONE)
+                                        .settle(member, unawaited, leader.session.reply(2)));
+                        int before = cluster.hub.releases.get();
+                        leader.shard.borrow(
+                                () -> consumers.leader().afterCommit(() -> {}, () -> {}));
+                        return cluster.hub.releases.get() - before;
+                    });
+
+            assertThat(releases).isPositive();
+        }
+    }
+
+    @Test
     void progressIsReportedOnlyWhenItIsCommitted() throws InterruptedException {
         try (ReplicaCluster cluster = cluster()) {
             ReplicaNode.Life leader = cluster.serving();
@@ -296,7 +334,7 @@ class ConsumerFailoverTest {
                 leader.ask(() ->
                         leader.consumers
                                 .channels()
-                                .open(leader.session.channel(channel), GROUP, "m", 1));
+                                .open(leader.session.channel(channel), GROUP, "m", 50));
         cluster.until("delivered", () -> leader.session.deliveries().size() > seen);
         return new Holding(leader, channel, member, leader.session.deliveries().get(seen));
     }

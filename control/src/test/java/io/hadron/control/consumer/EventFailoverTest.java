@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.proto.wire.PipelineFigures;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EventFailoverTest {
     private static final long HEAP = 256 << 20;
     private static final long SMALL_HEAP = 1 << 20;
+    private static final int WITHOUT_ROWS = FeatureLevel.JOURNAL - 1;
     private static final String ONE_WAIT = "stages: [{name: a, await: {types: [ok], timeout: 1h}}]";
     private static final String TWO_WAITS =
             "stages: [{name: a, await: {types: [ok]}}, {name: b, after: [a], await: {types: [ok]}}]";
@@ -100,7 +102,8 @@ class EventFailoverTest {
     @Test
     void fullPartitionsApproveEachOthersOrders() throws InterruptedException {
         try (var input =
-                new ThreePartitions("unique: key, maxParallel: 1, " + ONE_WAIT, SMALL_HEAP)) {
+                new ThreePartitions(
+                        "unique: key, maxParallel: 1, " + ONE_WAIT, SMALL_HEAP, WITHOUT_ROWS)) {
             input.produce(0, "order", 0, 400);
             input.produce(1, "order", 400, 800);
             input.until(() -> input.figures(1).getProblem().contains("heap"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.pipeline.PipelineView;
@@ -19,14 +20,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-/** Waiting orders fill the heap, and their approvals lie behind unread orders. */
+/** Without rows, waiting orders fill the heap, and their approvals lie behind unread orders. */
 class FullWorkflowTest {
     private static final long HEAP = 1 << 20;
     private static final int ORDERS = 220;
     private static final MetadataState SCHEMA =
-            Schemas.of(
+            Schemas.atLevel(
+                    FeatureLevel.JOURNAL - 1,
                     Schemas.document("Stream", "orders", ""),
                     Schemas.document(
                             "Pipeline",
@@ -77,19 +80,32 @@ class FullWorkflowTest {
 
     /** Sends one event for each of the first keys. */
     private void send(PartitionBench bench, String type, int keys) {
+        send(bench, ++producer, type, 0, keys);
+    }
+
+    static void send(PartitionBench bench, long producer, String type, int from, int keys) {
+        send(bench, producer, _ -> type, from, keys);
+    }
+
+    static void send(PartitionBench bench, long producer, IntFunction<String> types, int from, int keys) {
         var fate = new PartitionBench.Fate();
-        var headers =
-                List.of(
-                        new RecordHeader(
-                                ReservedHeaders.TYPE, type.getBytes(StandardCharsets.UTF_8)));
         try (BatchCodec codec = new BatchCodec()) {
             BatchBuilder batch =
                     new BatchBuilder(codec).begin(ByteBuffer.allocate(100 + 60 * keys));
-            for (int key = 0; key < keys; key++) {
-                assertThat(batch.tryAppend(1_000, new byte[] {(byte) key}, new byte[1], headers))
+            for (int key = from; key < from + keys; key++) {
+        var headers =
+                List.of(
+                        new RecordHeader(
+                                ReservedHeaders.TYPE, types.apply(key).getBytes(StandardCharsets.UTF_8)));
+                assertThat(
+                                batch.tryAppend(
+                                        1_000,
+                                        new byte[] {(byte) key, (byte) (key >> 8)},
+                                        new byte[1],
+                                        headers))
                         .isTrue();
             }
-            BatchInfo info = BatchInfo.idempotent(keys, 100, 1_000, ++producer, 0, 0);
+            BatchInfo info = BatchInfo.idempotent(keys, 100, 1_000, producer, 0, 0);
             var payload =
                     new CountedPayload(
                             batch.build(

@@ -81,6 +81,7 @@ final class PartitionBench implements AutoCloseable {
 
     final List<Throwable> defects = new CopyOnWriteArrayList<>();
     final FakeDirectory directory = new FakeDirectory();
+    final AtomicInteger handovers = new AtomicInteger();
     final FakeSession session = new FakeSession();
     final BenchClock clock = new BenchClock();
     final AtomicLong deliveredBytes = new AtomicLong();
@@ -89,6 +90,7 @@ final class PartitionBench implements AutoCloseable {
     final LogReader reader;
     final StreamController partition;
     final ConsumerController consumers;
+    private ReplicaSet learners = ReplicaSet.NONE;
 
     PartitionBench(MemoryDisk disk, FakeDirectory known, long term) {
         this(disk, known, term, StorageLimits.DEFAULT, 16 << 20);
@@ -132,6 +134,13 @@ final class PartitionBench implements AutoCloseable {
                 StorageLimits.DEFAULT,
                 new Host(16 << 20, sizes, MetadataState.genesis()));
         lead(1);
+    }
+
+    /** Has a learner that is down. */
+    PartitionBench(MemoryDisk disk, long term, MetadataView schema, LogSizes sizes, NodeId learner) {
+        this(disk, new FakeDirectory(), term == 1, LeaderHints.NONE, StorageLimits.DEFAULT, new Host(16 << 20, sizes, schema));
+        learners = ReplicaSet.of(learner);
+        lead(term);
     }
 
     /** One of several partitions of the stream {@code orders}. */
@@ -275,10 +284,10 @@ final class PartitionBench implements AutoCloseable {
         return partition.log().gaveUp() != null || (partition.isServing() && consumersAre);
     }
 
-    private static ReplicationInput.Designated designated(long term) {
+    private ReplicationInput.Designated designated(long term) {
         ReplicaSet alone = ReplicaSet.of(SELF);
         return new ReplicationInput.Designated(
-                term, SELF, alone, term - 1, term == 1 ? ReplicaSet.NONE : alone);
+                term, SELF, alone, term - 1, term == 1 ? ReplicaSet.NONE : alone, learners);
     }
 
     /** The cluster controller of a test. */
@@ -308,7 +317,9 @@ final class PartitionBench implements AutoCloseable {
                 long group, long term, NodeId replica, long acked, long reported) {}
 
         @Override
-        public void leaderGaveUp(long group, long term) {}
+        public void leaderGaveUp(long group, long term) {
+            handovers.incrementAndGet();
+        }
 
         @Override
         public void repairNeeded(long group, long term) {

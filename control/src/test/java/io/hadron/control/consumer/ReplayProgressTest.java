@@ -6,12 +6,14 @@ import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.journal.LogMachine;
 import io.hadron.control.journal.StoredMachine;
 import io.hadron.control.log.LogReader;
+import io.hadron.control.log.LogSizes;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.SteppedShard;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.replication.PushWindow;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -35,14 +37,44 @@ class ReplayProgressTest extends OnePartition {
     }
 
     @Test
+    void aSlowReplayLetsTheTurnEndAndGoesOnByItself() throws InterruptedException {
+        groups.groups.put(GROUP, settings(false));
+        var oneBatchPerRead = new LogSizes(PushWindow.DEFAULT, 1, 1 << 20, 1 << 20, 1 << 30);
+        try (PartitionBench bench = new PartitionBench(groups, oneBatchPerRead)) {
+            settleFirst(bench, holdFive(bench));
+            ReplicaLog log = bench.consumers.log();
+            bench.until(() -> log.endOffset() > 2 && log.committedEnd() == log.endOffset());
+            var shard = new SteppedShard(bench.store);
+            var stored = new StoredGroups();
+            ConsumerJournal journal = open(bench, shard, stored);
+            shard.slowDown(10);
+            long[] atTurnEnd = {-1};
+
+            bench.on(() -> {
+                journal.committed(log.committedEnd());
+                shard.atTurnEnd(() -> atTurnEnd[0] = stored.weightSinceSnapshot());
+                shard.pass(0);
+            });
+
+            assertThat(atTurnEnd[0]).isNotNegative().isLessThan(stored.weightSinceSnapshot());
+            assertThat(journal.slices().wasCut()).isFalse();
+        }
+    }
+
+    @Test
     void eachChunkOfASnapshotShowsThatTheShardDoesNotHang() throws InterruptedException {
         try (PartitionBench bench = bench(false)) {
             var shard = new SteppedShard(bench.store);
             ConsumerJournal journal = open(bench, shard, withDueSnapshot(3));
 
-            bench.on(journal::takeSnapshotIfDue);
+            long steps =
+                    bench.ask(() -> {
+                        long before = bench.shard.progress();
+                        journal.takeSnapshotIfDue();
+                        return bench.shard.progress() - before;
+                    });
 
-            assertThat(shard.progress()).isEqualTo(3);
+            assertThat(steps).isEqualTo(3);
         }
     }
 

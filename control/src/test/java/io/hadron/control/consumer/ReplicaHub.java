@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The network between the nodes of a test, in memory: messages are copied, take their time,
@@ -28,6 +29,10 @@ final class ReplicaHub implements AutoCloseable {
 
     private final Map<NodeId, ReplicaNode> nodes = new ConcurrentHashMap<>();
     private final Set<Link> cut = ConcurrentHashMap.newKeySet();
+
+    /** Held messages pass at once here, but their releases are counted. */
+    final AtomicInteger releases = new AtomicInteger();
+
     private final Random random;
     private volatile double loss;
     private volatile int delayMicros;
@@ -113,6 +118,11 @@ final class ReplicaHub implements AutoCloseable {
             @Override
             public void send(NodeId to, long group, PeerMessage message, List<Payload> batches) {
                 ReplicaHub.this.send(self, to, group, message, copy(batches));
+            }
+
+            @Override
+            public void release(NodeId to) {
+                releases.incrementAndGet();
             }
 
             @Override

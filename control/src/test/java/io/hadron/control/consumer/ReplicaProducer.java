@@ -75,6 +75,14 @@ final class ReplicaProducer implements Runnable {
         this.acks = acks;
     }
 
+    /** Sends a single record, and waits for its acknowledgement. */
+    void produceOne() {
+        inFlight.add(new Sent(0, 0, 1));
+        send(inFlight.getFirst());
+        stop();
+        run();
+    }
+
     /** Sends nothing new, and ends when all is acknowledged. */
     void stop() {
         stopped = true;

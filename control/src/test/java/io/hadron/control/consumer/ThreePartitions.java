@@ -7,6 +7,7 @@ import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.TransactionPost;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
@@ -51,9 +52,14 @@ final class ThreePartitions implements TransactionPost, AutoCloseable {
     private long producer;
 
     ThreePartitions(String spec, long heapBytes) {
+        this(spec, heapBytes, FeatureLevel.NEWEST);
+    }
+
+    ThreePartitions(String spec, long heapBytes, int level) {
         this.heapBytes = heapBytes;
         this.schema =
-                Schemas.of(
+                Schemas.atLevel(
+                        level,
                         Schemas.document("Stream", "orders", "partitions: 3"),
                         Schemas.document(
                                 "Pipeline",

@@ -248,8 +248,8 @@ class StateSenderTest {
     }
 
     private void untilNothingIsSent() {
-        until(() -> services.copies().maySend());
-        services.copies().sent();
+        until(() -> services.copies().maySend(false));
+        services.copies().sent(false);
         assertThat(isWhole()).isFalse();
     }
 
@@ -266,8 +266,8 @@ class StateSenderTest {
     }
 
     private void untilFree() {
-        until(() -> services.copies().maySend());
-        services.copies().sent();
+        until(() -> services.copies().maySend(false));
+        services.copies().sent(false);
     }
 
     @Test

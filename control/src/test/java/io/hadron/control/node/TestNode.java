@@ -21,6 +21,7 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.storage.OpenRequest;
@@ -90,8 +91,8 @@ final class TestNode {
                         new ReadMemory(1 << 20),
                         TrafficObserver.NONE,
                         StreamClock.of(clock)),
-                new ReplicaPurges(
-                        SELF,
+                new NodeGroups.Controller(
+                        MetadataState::genesis,
                         command ->
                                 CompletableFuture.completedFuture(
                                         new SubmitResult.Unavailable("nobody")),

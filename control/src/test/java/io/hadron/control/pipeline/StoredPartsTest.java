@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class StoredPartsTest {
     @Test
     void aSnapshotKeepsPartsUntilTheirRecordHasCome() {
-        StoredPipelines follower = new StoredPipelines();
+        StoredPipelines follower = new StoredPipelines(_ -> {});
         ByteBuffer third = ByteBuffer.wrap(HexFormat.of().parseHex("7100000002ff"));
         assertThat(follower.claims(third)).isTrue();
         follower.replay(third, 12);

@@ -12,6 +12,7 @@ public final class SteppedShard extends Shard {
     private final MemoryStore store;
     private long nanos;
     private long progress;
+    private long stepNanos;
 
     public SteppedShard(MemoryStore store) {
         super(store, 1 << 20);
@@ -26,6 +27,11 @@ public final class SteppedShard extends Shard {
         }
     }
 
+    /** Lets each step of work take this long. */
+    public void slowDown(long ms) {
+        stepNanos = TimeUnit.MILLISECONDS.toNanos(ms);
+    }
+
     public long progress() {
         return progress;
     }
@@ -33,6 +39,7 @@ public final class SteppedShard extends Shard {
     @Override
     public void progressed() {
         progress++;
+        nanos += stepNanos;
     }
 
     @Override

@@ -57,7 +57,7 @@ class TailCacheTest {
 
     @Test
     void dropsTheOldestOfAllTailsWhenItsBudgetIsSpent() {
-        TailCache cache = new TailCache(10L * (BYTES + 512));
+        TailCache cache = new TailCache(10L * (BYTES + 512), _ -> {});
         Tail one = cache.open();
         Tail two = cache.open();
         for (int i = 0; i < 10; i++) {
@@ -72,7 +72,7 @@ class TailCacheTest {
 
     @Test
     void readsWholeBatchesFromTheOneThatHoldsTheOffset() {
-        Tail tail = new TailCache(1 << 20).open();
+        Tail tail = new TailCache(1 << 20, _ -> {}).open();
         for (int i = 0; i < 20; i++) { // grows its ring
             add(tail, 100 + i * 5L, 5);
         }
@@ -86,7 +86,7 @@ class TailCacheTest {
 
     @Test
     void aClosedTailGivesItsMemoryBackAndLeavesTheOthers() {
-        TailCache cache = new TailCache(1 << 20);
+        TailCache cache = new TailCache(1 << 20, _ -> {});
         Tail one = cache.open();
         Tail two = cache.open();
         for (int i = 0; i < 50; i++) {
@@ -102,7 +102,7 @@ class TailCacheTest {
 
     @Test
     void aReopenedTailKeepsItsNewBatchesUntilTheyAreTheOldest() {
-        TailCache cache = new TailCache(4L * (BYTES + 512));
+        TailCache cache = new TailCache(4L * (BYTES + 512), _ -> {});
         Tail one = cache.open();
         Tail two = cache.open();
         add(one, 0, 1);

@@ -16,6 +16,7 @@ public final class ThreadedShard extends Shard implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopped;
     private boolean borrowed;
+    private long progress;
 
     public ThreadedShard(String name, Store store, long tailBytes, Consumer<Throwable> onDefect) {
         super(store, tailBytes);
@@ -44,6 +45,16 @@ public final class ThreadedShard extends Shard implements AutoCloseable {
         task.run();
         endTurn();
         borrowed = false;
+    }
+
+    /** Only on the shard's thread. */
+    public long progress() {
+        return progress;
+    }
+
+    @Override
+    public void progressed() {
+        progress++;
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface MetadataCommand
         permits AccessCommand,
+                DormancyCommand,
                 HealCommand,
                 MirrorCommand,
                 MetadataCommand.RegisterNode,

@@ -91,6 +91,13 @@ public sealed interface MetadataEvent {
         }
     }
 
+    /** Partitions that became dormant, or woke within their term. */
+    record DormancyChanged(List<ControlGroupId> partitions) implements MetadataEvent {
+        public DormancyChanged {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
     /** All nodes have deleted the data of a deleted object. */
     record Purged(ObjectId object) implements MetadataEvent {}
 }

@@ -27,7 +27,18 @@ public final class GroupReport {
                 + held.delayed().heapBytes();
     }
 
-    GroupStatus status(long committedEnd) {
+    /**
+     * Tells whether messages are in flight, locked, in open transactions, or on their way to the
+     * dead letters.
+     */
+    public boolean needsLeader() {
+        return group.inFlightCount() > 0
+                || group.waiting().parkedCount() > 0
+                || group.letters().count() > 0;
+    }
+
+    /** Returns the status, given the committed end of the partition. */
+    public GroupStatus status(long committedEnd) {
         TreeMap<Long, Long> held = new TreeMap<>();
         group.inFlight()
                 .forEach(d ->

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replicated log with a leader. Only a committed metadata command starts a term, and a term has
@@ -29,6 +30,7 @@ import java.util.TreeSet;
  * @param leaving nodes that no longer belong to the group but have not yet confirmed that they
  *     deleted its data; ascending
  * @param losses the terms before which committed entries may be missing, oldest first
+ * @param dormant null unless the partition is dormant; any change of term or learners ends that
  */
 public record ControlGroup(
         ControlGroupId id,
@@ -43,7 +45,8 @@ public record ControlGroup(
         List<NodeId> learners,
         List<NodeId> caughtUp,
         List<NodeId> leaving,
-        List<LogLoss> losses) {
+        List<LogLoss> losses,
+        @Nullable DormantMark dormant) {
     /** The largest number of nodes that may hold the data of a group at once. */
     public static final int MAX_HOLDERS = 15;
 
@@ -100,7 +103,8 @@ public record ControlGroup(
                 learners,
                 caughtUp,
                 leaving,
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Creates a group in its first term, led by the first replica. */
@@ -232,7 +236,8 @@ public record ControlGroup(
                 learners,
                 caughtUp,
                 left,
-                losses);
+                losses,
+                dormant);
     }
 
     /** Records that the current term follows a loss, if the feature level can store that. */
@@ -252,7 +257,31 @@ public record ControlGroup(
                         learners,
                         caughtUp,
                         leaving,
-                        LogLoss.add(losses, term, timeMs));
+                        LogLoss.add(losses, term, timeMs),
+                        null);
+    }
+
+    /** Sets or removes the mark of a dormant partition, within the same term. */
+    public ControlGroup withDormant(@Nullable DormantMark mark) {
+        return new ControlGroup(
+                id,
+                kind,
+                stream,
+                partition,
+                replicas,
+                leader,
+                term,
+                establishedTerm,
+                establishedReplicas,
+                learners,
+                caughtUp,
+                leaving,
+                losses,
+                mark);
+    }
+
+    public boolean isDormant() {
+        return dormant != null;
     }
 
     /** Whether the current term's leader may serve. */
@@ -319,7 +348,8 @@ public record ControlGroup(
                 newLearners,
                 newCaughtUp,
                 List.copyOf(left),
-                losses);
+                losses,
+                null);
     }
 
     private static List<NodeId> distinct(List<NodeId> nodes) {

@@ -49,6 +49,8 @@ import java.util.List;
  *     notes on copied schedules and sources, revived users and tokens</td></tr>
  * <tr><td>15</td><td>disk quotas, reserves of limits, key sets in issuers; skips, jobs and further
  *     settings of connectors; ledgers of files; runs of a key</td></tr>
+ * <tr><td>16</td><td>stores of format 3, with a journal; resting instances as rows of the state;
+ *     dormant partitions in the metadata</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -56,7 +58,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 15;
+    public static final int NEWEST = 16;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -102,6 +104,9 @@ public final class FeatureLevel {
      */
     public static final int TEAMS = 15;
 
+    /** The first level with the journal, resting instances as rows, and dormant partitions. */
+    public static final int JOURNAL = 16;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -120,7 +125,8 @@ public final class FeatureLevel {
                     "pipelines can branch, wait, fan out and compensate, and schedules can be used",
                     "tasks outlive their leader, a cancel waits for unknown outcomes, events count once and find their instance in any partition, pipelines take large events, and schedules can be paused",
                     "idempotency keys never repeat, backups and links carry open instances, and the cluster can heal itself",
-                    "namespaces can have disk quotas, issuers and roles have more settings, and sources know files by their contents");
+                    "namespaces can have disk quotas, issuers and roles have more settings, and sources know files by their contents",
+                    "writes go through one journal, waiting instances rest on disk, and idle partitions do not slow a restart");
 
     private FeatureLevel() {}
 

@@ -309,7 +309,7 @@ final class Attempts {
 
     static List<StageRun> taken(Pipeline pipeline) {
         List<StageRun> taken = new ArrayList<>();
-        for (Instance instance : pipeline.instances.all.values()) {
+        for (Instance instance : pipeline.instances.resident.values()) {
             for (StageRun run : instance.runs) {
                 if (run != null && run.state == StageRun.State.TAKEN) {
                     run.tasks().stream()

@@ -66,7 +66,7 @@ public final class Blob {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Blob blob
-                && span.equals(blob.span)
+                && (span.equals(blob.span) || (logOffset() >= 0 && logOffset() == blob.logOffset()))
                 && at == blob.at
                 && size == blob.size;
     }

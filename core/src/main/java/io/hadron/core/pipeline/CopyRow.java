@@ -69,7 +69,7 @@ final class CopyRow {
                     instance.hops,
                     instance.startedMs,
                     instance.timeMs,
-                    instance.before == null ? 0 : instance.before.offset + 1);
+                    instance.before + 1);
             EventIdentity.write(out, instance.identity);
             out.writeFlag(instance.inLane);
             out.writeFlag(instance.truncated);
@@ -83,10 +83,6 @@ final class CopyRow {
         });
     }
 
-    /**
-     * Reads an instance. The one before it in the line of its key is only a {@link
-     * Instance#standIn}.
-     */
     Instance instance(long offset, Map<Long, Graph> graphs) {
         ByteReader in = new ByteReader(bytes());
         Supplier<Blob> payloads = payloads(in);
@@ -101,7 +97,7 @@ final class CopyRow {
         instance.hops = (short) in.readInt();
         instance.startedMs = in.readNumber();
         instance.timeMs = in.readNumber();
-        instance.before = instance.standIn(in.readNumber() - 1);
+        instance.before = in.readNumber() - 1;
         instance.identity = EventIdentity.read(in);
         instance.inLane = in.readFlag();
         instance.truncated = in.readFlag();

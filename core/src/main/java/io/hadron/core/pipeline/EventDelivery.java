@@ -112,7 +112,7 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
                         .keys
                         .find(event.keyHash(), event.keyCheck(), _ -> true, 16, _ -> true)
                         .stream()
-                        .anyMatch(instance -> has(instance, mark));
+                        .anyMatch(offset -> has(pipeline.instances.require(offset), mark));
     }
 
     private static boolean has(Instance instance, long mark) {
@@ -144,11 +144,19 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
                                 Waits.describe(entry, source)));
             }
         }
-        List<Instance> found =
+        List<Long> found =
                 pipeline.keys.find(
-                        event.keyHash(), event.keyCheck(), _ -> true, Integer.MAX_VALUE, meant);
+                        event.keyHash(),
+                        event.keyCheck(),
+                        _ -> true,
+                        Integer.MAX_VALUE,
+                        offset -> meant.test(pipeline.instances.require(offset)));
         // The newest first, or the end of an instance would let the next one of its key begin.
-        for (Instance instance : found.reversed()) {
+        for (long offset : found.reversed()) {
+            Instance instance = pipeline.instances.get(offset);
+            if (instance == null) {
+                continue; // it has ended meanwhile, and left the history
+            }
             if (instance.flow == null) {
                 compensate(pipeline, instance);
             } else if (!instance.phase.isEnded()) {
@@ -180,7 +188,7 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
 
     /** Cancels a redriven instance before its first task, if it was withdrawn as a dead letter. */
     void redriven(Pipeline pipeline, long offset) {
-        Instance instance = pipeline.instances.all.get(offset);
+        Instance instance = pipeline.instances.get(offset);
         if (instance != null
                 && instance.flow != null
                 && instance.flow.wakeMs <= clock.toWall(clock.nowMs())) {

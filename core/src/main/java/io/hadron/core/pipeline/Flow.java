@@ -32,6 +32,9 @@ final class Flow {
     /** The sums of the open instances include this one. */
     boolean counted;
 
+    /** The sum of the packed instances includes this one. */
+    boolean rests;
+
     /** See {@link PackedInstance}. */
     Object @Nullable [] packed;
 

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,10 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class Following {
     private static final long LAST_OUTPUT = -1;
 
+    /** From feature level 16 on, a merge also ends after instances of this size. */
+    private static final int MERGED_BYTES = 256 << 10;
+
     private final Pipeline pipeline;
 
     // The round that is being collected or merged.
     private final NavigableMap<Long, CopyRow> rows = new TreeMap<>();
+    private final StagedInstances shelved;
     private final List<CopyRow> outputs = new ArrayList<>();
     private final List<CopyRow> ids = new ArrayList<>();
 
@@ -45,23 +48,33 @@ final class Following {
     boolean complete;
 
     long heapBytes;
+
+    /** The part of {@link #heapBytes} for {@link #rows}. */
+    private long rowBytes;
+
     boolean sourcePaused;
 
     Following(Pipeline pipeline) {
         this.pipeline = pipeline;
+        this.shelved = new StagedInstances(pipeline);
     }
 
     boolean isStaged(long offset) {
-        return rows.containsKey(offset);
+        return staged(offset) != null;
+    }
+
+    private @Nullable CopyRow staged(long offset) {
+        CopyRow row = rows.get(offset);
+        return row != null ? row : shelved.get(offset);
     }
 
     /** Returns the newest event of an instance, staged or not, or null. */
     @Nullable Blob root(long offset) {
-        CopyRow staged = rows.get(offset);
+        CopyRow staged = staged(offset);
         if (staged != null) {
             return staged.isGone() ? null : staged.blobs.getFirst();
         }
-        Instance known = pipeline.instances.all.get(offset);
+        Instance known = pipeline.instances.get(offset);
         return known == null ? null : known.root;
     }
 
@@ -74,26 +87,55 @@ final class Following {
                 if (item.kind() == CopyItem.Kind.UPDATE) {
                     hold(row, Objects.requireNonNull(root(item.key())));
                 }
-                CopyRow earlier = rows.put(item.key(), row);
-                if (earlier != null) {
-                    release(earlier);
+                if (isStaged(item.key())) {
+                    release(take(item.key()));
                 }
+                put(item.key(), row);
                 filling = item.key();
             }
             case OUTPUT -> {
                 outputs.add(counted(item.bytes()));
                 filling = LAST_OUTPUT;
             }
-            case PAYLOAD ->
-                    hold(
-                            filling == LAST_OUTPUT
-                                    ? outputs.getLast()
-                                    : Objects.requireNonNull(rows.get(filling)),
-                            pipeline.payloads.next(Math.toIntExact(item.key())));
+            case PAYLOAD -> fill(pipeline.payloads.next(Math.toIntExact(item.key())));
             case IDS -> ids.add(counted(item.bytes()));
             case END -> end(new ByteReader(item.bytes()));
             case GRAPH -> throw new InvariantViolation("a revision is logged outside a head");
         }
+    }
+
+    private void fill(Blob payload) {
+        if (filling == LAST_OUTPUT) {
+            hold(outputs.getLast(), payload);
+        } else {
+            CopyRow row = take(filling);
+            hold(row, payload);
+            put(filling, row);
+        }
+    }
+
+    private void put(long offset, CopyRow row) {
+        rows.put(offset, row);
+        rowBytes += row.heapBytes();
+    }
+
+    /**
+     * Takes a staged instance out of the round. It counts in {@link #heapBytes}, and holds its
+     * payloads.
+     */
+    private CopyRow take(long offset) {
+        CopyRow row = rows.remove(offset);
+        if (row != null) {
+            rowBytes -= row.heapBytes();
+        } else {
+            row = shelved.take(offset);
+            heapBytes += row.heapBytes();
+        }
+        return row;
+    }
+
+    private boolean hasInstances() {
+        return !rows.isEmpty() || !shelved.isEmpty();
     }
 
     private void end(ByteReader in) {
@@ -115,19 +157,21 @@ final class Following {
 
     void merge(int most) {
         Invariant.check(merging, "a merge before the end of a round");
-        for (int i = 0; i < most && !rows.isEmpty(); i++) {
-            Map.Entry<Long, CopyRow> next = rows.pollFirstEntry();
-            Instance old = pipeline.instances.all.get(next.getKey());
-            if (old != null) {
-                pipeline.remove(old);
+        long room = pipeline.usesRows ? MERGED_BYTES : Long.MAX_VALUE;
+        for (int i = 0; i < most && room > 0 && hasInstances(); i++) {
+            long offset =
+                    Math.min(shelved.first(), rows.isEmpty() ? Long.MAX_VALUE : rows.firstKey());
+            CopyRow row = take(offset);
+            if (pipeline.instances.has(offset)) {
+                pipeline.remove(offset);
             }
-            CopyRow row = next.getValue();
             heapBytes -= row.heapBytes();
+            room -= row.bytes().remaining();
             if (!row.isGone()) {
-                pipeline.adopt(row.instance(next.getKey(), pipeline.graphs));
+                pipeline.adopt(row.instance(offset, pipeline.graphs));
             }
         }
-        merging = !rows.isEmpty();
+        merging = hasInstances();
         pipeline.dropUnusedGraphs();
     }
 
@@ -153,6 +197,8 @@ final class Following {
 
     private void dropRound() {
         drop(rows.values());
+        rowBytes = 0;
+        shelved.drop();
         drop(outputs);
         drop(ids);
     }
@@ -210,7 +256,42 @@ final class Following {
         complete = in.readFlag();
         sourcePaused = in.readFlag();
         filling = in.readSigned();
-        Lists.each(in, () -> rows.put(in.readNumber(), reader.get()));
+        Lists.each(in, () -> put(in.readNumber(), reader.get()));
         List.of(outputs, ids, unplaced).forEach(list -> list.addAll(Lists.read(in, reader)));
+    }
+
+    /** Estimates the heap that {@link #shelve} would free. */
+    long looseBytes() {
+        CopyRow last = rows.get(filling);
+        return rowBytes - (last == null ? 0 : last.heapBytes());
+    }
+
+    /**
+     * The last instance stays, since it may lack payloads. So an unfinished round always takes some
+     * heap.
+     */
+    void shelve() {
+        for (long offset : List.copyOf(rows.keySet())) {
+            if (offset != filling) {
+                CopyRow row = take(offset);
+                heapBytes -= row.heapBytes();
+                shelved.put(offset, row);
+            }
+        }
+    }
+
+    void unshelve() {
+        while (!shelved.isEmpty()) {
+            long offset = shelved.first();
+            put(offset, take(offset));
+        }
+    }
+
+    void writeRows(ByteWriter out) {
+        shelved.write(out);
+    }
+
+    void readRows(ByteReader in) {
+        shelved.read(in);
     }
 }

@@ -61,8 +61,9 @@ final class Instance {
 
     // The open instances of a key form a list.
     boolean inLane;
-    @Nullable Instance before;
-    @Nullable Instance behind;
+
+    /** The offset of the instance before this one in that list, or -1. */
+    long before = -1;
 
     Instance(long offset, Graph graph, long keyHash, Blob root) {
         this.offset = offset;
@@ -259,13 +260,5 @@ final class Instance {
             }
         }
         return 0;
-    }
-
-    /**
-     * Returns an instance that has only its offset, or null for -1. The instances of a {@link
-     * Following} pipeline are replaced one by one, so they do not refer to each other.
-     */
-    @Nullable Instance standIn(long other) {
-        return other < 0 ? null : new Instance(other, graph, keyHash, root);
     }
 }

@@ -2,11 +2,11 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.rows.RowKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SequencedSet;
 import java.util.TreeMap;
@@ -17,14 +17,19 @@ import org.jspecify.annotations.Nullable;
  * The instances of one pipeline on one partition, by their state. It decides which of them may run.
  */
 final class InstanceTable {
-    /** Open and ended instances. */
-    final TreeMap<Long, Instance> all = new TreeMap<>();
+    /** The resting instances on disk. The collections and sums here do not include them. */
+    final InstanceRows rows;
+
+    final KeyLanes lanes;
+
+    /** The open and ended instances in the heap. */
+    final TreeMap<Long, Instance> resident = new TreeMap<>();
 
     /** Instances with a parked stage. */
     final TreeSet<Instance> parked = new TreeSet<>(Instance.BY_OFFSET);
 
-    final TreeSet<Instance> queued = new TreeSet<>(Instance.BY_OFFSET);
-    final TreeSet<Instance> delayed =
+    private final TreeSet<Instance> queued = new TreeSet<>(Instance.BY_OFFSET);
+    private final TreeSet<Instance> delayed =
             new TreeSet<>(
                     Comparator.<Instance>comparingLong(instance -> instance.timeMs)
                             .thenComparing(Instance.BY_OFFSET));
@@ -50,16 +55,95 @@ final class InstanceTable {
 
     long historyHeapBytes;
 
-    private final Map<Long, Instance> lastOfKey = new TreeMap<>();
+    private final Shelf shelf;
+    private int behindKey;
     private @Nullable EventIdentity lastOrigin;
 
+    InstanceTable(InstanceRows rows, Shelf shelf) {
+        this.rows = rows;
+        this.shelf = shelf;
+        this.lanes = new KeyLanes(rows);
+    }
+
+    int size() {
+        return resident.size() + rows.size();
+    }
+
+    boolean isEmpty() {
+        return size() == 0;
+    }
+
     int open() {
-        return all.size() - history.size();
+        return size() - history.size();
+    }
+
+    int residentOpen() {
+        return resident.size() - history.size();
+    }
+
+    int queued() {
+        return queued.size() + (int) rows.queued.count();
+    }
+
+    /** Counts the instances that run, or wait only for other instances. */
+    int inLine() {
+        return running + queued() + behindKey + rows.counts.in(Phase.BEHIND_KEY);
+    }
+
+    /** Returns an instance for reading, or null. That of a row does not follow later entries. */
+    @Nullable Instance get(long offset) {
+        Instance instance = resident.get(offset);
+        return instance != null ? instance : rows.get(offset);
+    }
+
+    /** As {@link #get}, for an instance that an index names. */
+    Instance require(long offset) {
+        Instance instance = resident.get(offset);
+        return instance != null ? instance : rows.require(offset);
+    }
+
+    /** As {@link #require}, and makes the instance resident. */
+    Instance fetch(long offset) {
+        Instance instance = resident.get(offset);
+        return instance != null ? instance : shelf.fetch(offset);
+    }
+
+    boolean has(long offset) {
+        return get(offset) != null;
+    }
+
+    /** Returns the lowest offset of an instance from this one on, or -1. */
+    long ceiling(long offset) {
+        return new InstanceOffsets(this, false).ceiling(offset, Long.MAX_VALUE);
+    }
+
+    /** Returns an offset above all instances. */
+    long end() {
+        return Math.max(resident.isEmpty() ? 0 : resident.lastKey() + 1, rows.all.end().offset());
+    }
+
+    Instance fetchQueued() {
+        return rows.queued.isEmpty()
+                        || (!queued.isEmpty()
+                                && queued.first().offset < rows.queued.first().offset())
+                ? queued.first()
+                : fetch(rows.queued.first().offset());
+    }
+
+    Instance fetchDelayed() {
+        return rows.delayed.isEmpty()
+                        || (!delayed.isEmpty()
+                                && new RowKey(delayed.first().timeMs, 0, delayed.first().offset)
+                                        .isBelow(rows.delayed.first()))
+                ? delayed.first()
+                : fetch(rows.delayed.first().offset());
     }
 
     /** Returns the wall time at which the next delay ends, or {@link Long#MAX_VALUE}. */
     long nextWakeMs() {
-        return delayed.isEmpty() ? Long.MAX_VALUE : delayed.first().timeMs;
+        return Math.min(
+                delayed.isEmpty() ? Long.MAX_VALUE : delayed.first().timeMs,
+                rows.delayed.isEmpty() ? Long.MAX_VALUE : rows.delayed.first().first());
     }
 
     /** Returns the dead-lettered instances of a workflow that have a key. */
@@ -100,7 +184,7 @@ final class InstanceTable {
         tell(instance, false);
         shareOrigin(instance);
         Invariant.check(
-                all.put(instance.offset, instance) == null,
+                resident.put(instance.offset, instance) == null,
                 "two instances of offset %d",
                 instance.offset);
         heapBytes += instance.heapBytes();
@@ -118,10 +202,8 @@ final class InstanceTable {
         if (instance.graph.spec().ordering() == Ordering.KEY
                 && instance.keyHash != InputEvent.NO_KEY) {
             instance.inLane = true;
-            instance.before = lastOfKey.put(instance.keyHash, instance);
-            if (instance.before != null) {
-                instance.before.behind = instance;
-            }
+            instance.before = lanes.last(instance.keyHash);
+            lanes.add(instance);
         }
     }
 
@@ -130,24 +212,20 @@ final class InstanceTable {
         if (!instance.inLane) {
             return;
         }
-        Instance before = instance.before;
-        Instance behind = instance.behind;
+        long before = instance.before;
+        long next = lanes.behind(instance);
+        lanes.remove(instance);
         instance.inLane = false;
-        instance.before = null;
-        instance.behind = null;
-        if (before != null) {
-            before.behind = behind;
-        }
-        if (behind != null) {
+        instance.before = -1;
+        if (next >= 0) {
+            Instance behind = fetch(next);
+            lanes.remove(behind);
             behind.before = before;
+            lanes.add(behind);
             changed(behind);
             if (behind.phase == Phase.BEHIND_KEY) {
                 admit(behind);
             }
-        } else if (before != null) {
-            lastOfKey.put(instance.keyHash, before);
-        } else {
-            lastOfKey.remove(instance.keyHash);
         }
     }
 
@@ -163,7 +241,7 @@ final class InstanceTable {
 
     /** Takes the instances whose delay ends after this time out of the lines of their keys. */
     void freeKeys(long dueMs) {
-        for (Instance instance : all.values()) {
+        for (Instance instance : resident.values()) {
             if (instance.inLane && instance.timeMs > dueMs) {
                 leaveLane(instance);
                 if (instance.phase == Phase.BEHIND_KEY) {
@@ -177,7 +255,7 @@ final class InstanceTable {
     void admit(Instance instance) {
         move(
                 instance,
-                instance.before != null
+                instance.before >= 0
                         ? Phase.BEHIND_KEY
                         : instance.timeMs > 0 ? Phase.DELAYED : Phase.QUEUED);
     }
@@ -201,7 +279,8 @@ final class InstanceTable {
                 historyBytes -= instance.storedBytes();
                 historyHeapBytes -= instance.heapBytes();
             }
-            case BEHIND_KEY, PARKED -> {}
+            case BEHIND_KEY -> behindKey--;
+            case PARKED -> {}
         }
     }
 
@@ -219,31 +298,26 @@ final class InstanceTable {
                 historyBytes += instance.storedBytes();
                 historyHeapBytes += instance.heapBytes();
             }
-            case BEHIND_KEY, PARKED -> {}
+            case BEHIND_KEY -> behindKey++;
+            case PARKED -> {}
         }
     }
 
     /** Adds an instance of a snapshot. */
     void restore(Instance instance) {
         tell(instance, false);
+        attach(instance);
+    }
+
+    /** Makes an instance resident. */
+    void attach(Instance instance) {
+        lanes.add(instance);
         shareOrigin(instance);
-        all.put(instance.offset, instance);
+        resident.put(instance.offset, instance);
         heapBytes += instance.heapBytes();
         enter(instance);
         if (instance.isParked(OptionalInt.empty())) {
             parked.add(instance);
-        }
-    }
-
-    /** Restores the link of an instance to the one before it, after all instances were added. */
-    void restoreLane(Instance instance, @Nullable Instance before, boolean last) {
-        instance.inLane = true;
-        instance.before = before;
-        if (before != null) {
-            before.behind = instance;
-        }
-        if (last) {
-            lastOfKey.put(instance.keyHash, instance);
         }
     }
 
@@ -259,29 +333,25 @@ final class InstanceTable {
         return oldest;
     }
 
-    /** Removes an instance that is not linked to others of its key. */
-    void remove(Instance instance) {
+    /** Undoes {@link #attach}. */
+    void detach(Instance instance) {
         leave(instance);
+        lanes.remove(instance);
         parked.remove(instance);
         heapBytes -= instance.heapBytes();
-        all.remove(instance.offset);
+        resident.remove(instance.offset);
+    }
+
+    /** Removes a resident instance, without closing the gap in the line of its key. */
+    void remove(Instance instance) {
+        detach(instance);
         for (int i = 0; i < watchers.size(); i++) {
             watchers.get(i).removed(instance.offset);
         }
     }
 
-    /** Links copied instances into the lines of their keys, and sorts the history. */
+    /** Sorts a history that was copied by offset. */
     void orderCopies() {
-        for (Instance instance : all.values()) {
-            if (instance.before != null) {
-                restoreLane(instance, all.get(instance.before.offset), false);
-            }
-        }
-        for (Instance instance : all.values()) {
-            if (instance.inLane && instance.behind == null) {
-                lastOfKey.put(instance.keyHash, instance);
-            }
-        }
         history.stream().sorted(delayed.comparator()).toList().forEach(history::addLast);
     }
 }

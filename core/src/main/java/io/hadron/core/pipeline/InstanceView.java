@@ -118,7 +118,7 @@ public final class InstanceView {
 
     /** Returns the offset of the open instance of the same key just before this one, or -1. */
     public long behind() {
-        return instance.before == null ? -1 : instance.before.offset;
+        return instance.before;
     }
 
     /**

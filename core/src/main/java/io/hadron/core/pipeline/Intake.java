@@ -67,6 +67,13 @@ final class Intake {
         }
     }
 
+    void beginRows(long driverMs) {
+        if (state.isUsed() && !state.usesRows) {
+            safeguard(driverMs);
+            record.decide(new PipelineEntry.RowsBegun());
+        }
+    }
+
     void salt(long origin) {
         for (Pipeline pipeline : state.pipelines.values()) {
             if (pipeline.following == null && pipeline.keyForms.salt() == 0) {
@@ -75,11 +82,12 @@ final class Intake {
         }
     }
 
-    void wake(long wallMs) {
+    void wake(long wallMs, boolean crowded) {
         for (Pipeline pipeline : state.pipelines.values()) {
-            if (pipeline.nextWakeMs() <= wallMs) {
+            if (!crowded && pipeline.nextWakeMs() <= wallMs) {
                 record.decide(new Woken(pipeline.id, wallMs, clock.nowMs()));
             }
+            pipeline.waking = pipeline.nextWakeMs() <= wallMs;
         }
     }
 

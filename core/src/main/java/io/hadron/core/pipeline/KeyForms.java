@@ -68,12 +68,12 @@ final class KeyForms {
         } else {
             ranges.keySet()
                     .removeIf(end ->
-                            instances
-                                    .all
-                                    .subMap(
-                                            Objects.requireNonNullElse(ranges.lowerKey(end), 0L),
-                                            end)
-                                    .isEmpty());
+                            new InstanceOffsets(instances, false)
+                                            .ceiling(
+                                                    Objects.requireNonNullElse(
+                                                            ranges.lowerKey(end), 0L),
+                                                    end)
+                                    < 0);
         }
         ranges.put(entry.end(), form);
     }

@@ -1,11 +1,13 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.rows.RowKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
+import java.util.function.LongPredicate;
 
 /**
  * The open instances of a pipeline by key. It is kept only while a revision finds instances by key.
@@ -16,7 +18,16 @@ final class KeyIndex {
                     Comparator.<Instance>comparingLong(instance -> instance.keyHash)
                             .thenComparingInt(KeyIndex::wants)
                             .thenComparing(Instance.BY_OFFSET));
+    private final InstanceRows rows;
     private boolean kept;
+
+    KeyIndex(InstanceRows rows) {
+        this.rows = rows;
+    }
+
+    static RowKey key(Instance instance) {
+        return new RowKey(instance.keyHash, wants(instance), instance.offset);
+    }
 
     boolean isKept() {
         return kept;
@@ -26,7 +37,7 @@ final class KeyIndex {
         if (wanted != kept) {
             kept = wanted;
             open.clear();
-            instances.all.values().forEach(this::add);
+            instances.resident.values().forEach(this::add);
         }
     }
 
@@ -58,26 +69,40 @@ final class KeyIndex {
     }
 
     /**
-     * Returns instances of a key that pass two tests. A key may have many instances, so those that
-     * fail the test of {@link Flow#wants} are not visited.
+     * Returns the offsets of instances of a key that pass two tests. A key may have many instances,
+     * so those that fail the test of {@link Flow#wants} are not visited.
      */
-    List<Instance> find(
-            long keyHash, long keyCheck, IntPredicate wanting, int most, Predicate<Instance> test) {
-        List<Instance> found = new ArrayList<>(1);
-        Instance next = open.isEmpty() ? null : open.higher(probe(keyHash, 0, -1));
-        while (next != null && next.keyHash == keyHash) {
-            if (!wanting.test(wants(next))) {
-                next = open.higher(probe(keyHash, wants(next), Long.MAX_VALUE));
-                continue;
+    List<Long> find(
+            long keyHash, long keyCheck, IntPredicate wanting, int most, LongPredicate test) {
+        List<Long> found = new ArrayList<>(1);
+        RowKey from = new RowKey(keyHash, 0, 0);
+        while (kept && found.size() < most && from.second() <= Character.MAX_VALUE) {
+            Instance resident =
+                    open.isEmpty()
+                            ? null
+                            : open.ceiling(probe(keyHash, (int) from.second(), from.offset()));
+            RowKey next = rows.nextOfKey(from);
+            long own;
+            if (resident != null
+                    && resident.keyHash == keyHash
+                    && (next == null || key(resident).isBelow(next))) {
+                next = key(resident);
+                own = resident.flow == null ? 0 : resident.flow.keyCheck;
+            } else if (next != null) {
+                own = rows.keyCheck(next);
+            } else {
+                break;
             }
+            boolean wanted = wanting.test((int) next.second());
             // An instance of an earlier revision may have only the hash.
-            long own = next.flow == null ? 0 : next.flow.keyCheck;
-            if ((own == keyCheck || own == 0 || keyCheck == 0) && test.test(next)) {
-                found.add(next);
+            if (wanted
+                    && (own == keyCheck || own == 0 || keyCheck == 0)
+                    && test.test(next.offset())) {
+                found.add(next.offset());
             }
-            next = found.size() == most ? null : open.higher(next);
+            from = wanted ? next.next() : new RowKey(keyHash, next.second() + 1, 0);
         }
-        found.sort(Instance.BY_OFFSET);
+        Collections.sort(found);
         return found;
     }
 

@@ -32,7 +32,7 @@ final class Orders {
 
     PipelineStep order(PipelineInput.OrderGiven input) {
         Pipeline pipeline = state.require(input.pipeline());
-        Instance found = pipeline.instances.all.get(input.offset());
+        Instance found = pipeline.instances.get(input.offset());
         if (found == null) {
             return PipelineStep.refused(Refusal.UNKNOWN_INSTANCE);
         }

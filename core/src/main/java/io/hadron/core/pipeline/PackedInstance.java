@@ -102,7 +102,14 @@ final class PackedInstance {
         Flow flow = new Flow(instance.flow().keyCheck);
         flow.cancelling = instance.flow().cancelling;
         flow.packed = instance.flow().packed;
+        flow.wants = instance.flow().wants;
+        flow.wakeMs = instance.flow().wakeMs;
         copy.flow = flow;
+        copy.run = instance.run;
+        copy.hops = instance.hops;
+        copy.timeMs = instance.timeMs;
+        copy.inLane = instance.inLane;
+        copy.before = instance.before;
         copy.identity = instance.identity;
         copy.phase = instance.phase;
         copy.startedMs = instance.startedMs;

@@ -14,6 +14,9 @@ public final class PageQueue {
     /** A load compares each record that it reads with all of its blobs. */
     private static final int MOST_BLOBS = 2_048;
 
+    /** Each part may cost the read of a row. */
+    private static final int MOST_PARTS = 8_192;
+
     private static final int PART_BYTES = 96;
 
     private sealed interface Part {}
@@ -108,7 +111,9 @@ public final class PageQueue {
      */
     Draft next(int bodyBytes, BooleanSupplier refill) {
         Draft page = new Draft();
-        while ((page.size < bodyBytes && page.blobs.size() < MOST_BLOBS)
+        while ((page.size < bodyBytes
+                        && page.blobs.size() < MOST_BLOBS
+                        && page.parts.size() < MOST_PARTS)
                 || parts.peek() instanceof RoundEnd) {
             if (parts.isEmpty() && !refill.getAsBoolean()) {
                 page.more = false;

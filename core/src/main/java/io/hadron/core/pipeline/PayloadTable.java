@@ -1,15 +1,20 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.NavigableMap;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the payloads that are still needed, for each log record. The log must keep the oldest such
  * record and all later ones.
  */
 final class PayloadTable {
-    /** The payloads of one log record. */
+    /** The payloads of one log record. Instances that come from rows have spans of their own. */
     static final class Span {
         long logOffset = -1;
 
@@ -17,9 +22,22 @@ final class PayloadTable {
         long position;
 
         private int holders;
+
+        static Span sealed(long logOffset, long position) {
+            Span span = new Span();
+            span.logOffset = logOffset;
+            span.position = position;
+            return span;
+        }
     }
 
-    private final SequencedSet<Span> spans = new LinkedHashSet<>();
+    /** The holders of the payloads of rows. */
+    final Set<RowPayloads> onDisk = new LinkedHashSet<>();
+
+    /** The number of held spans for each sealed record. */
+    private final NavigableMap<Span, Integer> spans =
+            new TreeMap<>(Comparator.comparingLong(span -> span.logOffset));
+
     private Span open = new Span();
     private int openBytes;
     private boolean parted;
@@ -37,8 +55,8 @@ final class PayloadTable {
     }
 
     Blob hold(Blob blob) {
-        if (blob.span.holders++ == 0) {
-            spans.add(blob.span);
+        if (blob.span.holders++ == 0 && blob.logOffset() >= 0) {
+            spans.merge(blob.span, 1, Integer::sum);
         }
         liveBytes += blob.size();
         return blob;
@@ -49,8 +67,8 @@ final class PayloadTable {
                 blob.span.holders > 0,
                 "a payload of record %d is released twice",
                 blob.logOffset());
-        if (--blob.span.holders == 0) {
-            spans.remove(blob.span);
+        if (--blob.span.holders == 0 && blob.logOffset() >= 0) {
+            spans.computeIfPresent(blob.span, (_, count) -> count == 1 ? null : count - 1);
         }
         liveBytes -= blob.size();
     }
@@ -59,6 +77,9 @@ final class PayloadTable {
     void seal(long logOffset, int recordBytes) {
         open.logOffset = logOffset - PayloadParts.count(partedBytes());
         open.position = position;
+        if (open.holders > 0) {
+            spans.merge(open, 1, Integer::sum);
+        }
         position += (long) partedBytes() + recordBytes;
         open = new Span();
         openBytes = 0;
@@ -85,9 +106,17 @@ final class PayloadTable {
 
     /** Returns the offset of the oldest record that is needed, or {@link Long#MAX_VALUE}. */
     long neededFrom() {
-        return spans.isEmpty() || spans.getFirst().logOffset < 0
-                ? Long.MAX_VALUE
-                : spans.getFirst().logOffset;
+        Span oldest = oldest();
+        return oldest == null ? Long.MAX_VALUE : oldest.logOffset;
+    }
+
+    private @Nullable Span oldest() {
+        Span oldest = spans.isEmpty() ? null : spans.firstKey();
+        for (RowPayloads rows : onDisk) {
+            Span first = rows.first();
+            oldest = oldest == null || first.logOffset < oldest.logOffset ? first : oldest;
+        }
+        return oldest;
     }
 
     /**
@@ -95,23 +124,15 @@ final class PayloadTable {
      * log is much larger than the payloads that keep it from being trimmed.
      */
     long moveBelow(long slackBytes) {
-        long allowed = slackBytes + 4 * liveBytes;
-        boolean wasteful =
-                neededFrom() != Long.MAX_VALUE && position - spans.getFirst().position > allowed;
+        long allowed =
+                slackBytes + 4 * (liveBytes + onDisk.stream().mapToLong(RowPayloads::bytes).sum());
+        Span oldest = oldest();
+        boolean wasteful = oldest != null && position - oldest.position > allowed;
         return wasteful ? position - allowed / 2 : 0;
     }
 
-    /** Returns the needed records, oldest first. */
+    /** Returns the records that the heap needs, oldest first. */
     SequencedSet<Span> spans() {
-        return spans;
-    }
-
-    /** Adds a record of a snapshot. The calls must come oldest first, and before {@link #hold}. */
-    Span restore(long logOffset, long spanPosition) {
-        Span span = new Span();
-        span.logOffset = logOffset;
-        span.position = spanPosition;
-        spans.add(span);
-        return span;
+        return spans.navigableKeySet();
     }
 }

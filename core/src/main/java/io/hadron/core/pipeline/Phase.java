@@ -24,4 +24,9 @@ public enum Phase {
     public boolean isEnded() {
         return compareTo(DONE) >= 0;
     }
+
+    /** Tells whether the instance is open, but has no task. */
+    boolean isResting() {
+        return this != RUNNING && !isEnded();
+    }
 }

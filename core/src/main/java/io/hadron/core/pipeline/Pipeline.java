@@ -5,6 +5,7 @@ import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
+import io.hadron.core.rows.Rows;
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -31,7 +32,9 @@ final class Pipeline {
 
     final ObjectId id;
     final String name;
-    final InstanceTable instances = new InstanceTable();
+    final Rows rows;
+    final Shelf shelf = new Shelf(this);
+    final InstanceTable instances;
     final SortedMap<Long, Graph> graphs = new TreeMap<>();
     final SortedMap<String, StageQueue> stages = new TreeMap<>();
 
@@ -47,6 +50,15 @@ final class Pipeline {
     /** See {@link PipelineEntry.Safeguarded}. */
     boolean safeguarded;
 
+    /** See {@link PipelineEntry.RowsBegun}. */
+    boolean usesRows;
+
+    /** See {@link PipelineEntry.Paced}. */
+    int mostRunning;
+
+    /** The leader has left delays that are over for a later turn. Not stored. */
+    boolean waking;
+
     /** See {@link PipelineProgress#keyIds}. Empty unless the pipeline was restored. */
     NavigableMap<Long, Long> keyIds = Collections.emptyNavigableMap();
 
@@ -54,15 +66,26 @@ final class Pipeline {
     @Nullable Following following;
 
     final KeyForms keyForms = new KeyForms();
-    final TriggerIds triggerIds = new TriggerIds();
-    final KeyIndex keys = new KeyIndex();
-    final Resting resting = new Resting(instances, keys);
+    final TriggerIds triggerIds;
+    final KeyIndex keys;
+    final Resting resting;
     final Waits waits;
     Strays strays;
     final Setbacks setbacks;
     final PayloadTable payloads;
 
-    Pipeline(ObjectId id, String name, long head, PayloadTable payloads, OutputLanes outputs) {
+    Pipeline(
+            ObjectId id,
+            String name,
+            long head,
+            PayloadTable payloads,
+            OutputLanes outputs,
+            Rows rows) {
+        this.rows = rows;
+        this.instances = new InstanceTable(new InstanceRows(rows, payloads, graphs), shelf);
+        this.keys = new KeyIndex(instances.rows);
+        this.resting = new Resting(instances, keys);
+        this.triggerIds = new TriggerIds(rows);
         this.id = id;
         this.name = name;
         this.input = new InputPosition(head);
@@ -144,12 +167,14 @@ final class Pipeline {
         int free =
                 keys.isKept()
                         ? Integer.MAX_VALUE
-                        : graph().spec().maxParallel()
-                                - instances.running
-                                - instances.queued.size();
-        return paused
-                ? 0
-                : Math.max(0, Math.min(free, PipelineLimits.OPEN_INSTANCES - instances.open()));
+                        : graph().spec().maxParallel() - instances.running - instances.queued();
+        int left =
+                usesRows
+                        ? Math.min(
+                                PipelineLimits.OPEN_INSTANCES - instances.inLine(),
+                                PipelineLimits.OPEN_WITH_ROWS - instances.open())
+                        : PipelineLimits.OPEN_INSTANCES - instances.open();
+        return paused ? 0 : Math.max(0, Math.min(free, left));
     }
 
     /**
@@ -158,7 +183,8 @@ final class Pipeline {
      */
     boolean canAdmit() {
         return following == null
-                && !instances.queued.isEmpty()
+                && instances.queued() > 0
+                && (mostRunning == 0 || instances.running < mostRunning)
                 && instances.running < graph().spec().maxParallel();
     }
 
@@ -167,15 +193,17 @@ final class Pipeline {
      * pass the whole queue.
      */
     void admit(long atMs) {
-        int flows = 0;
-        while (flows < PipelineLimits.ADMITTED && canAdmit()) {
-            Instance next = instances.queued.first();
-            flows += next.flow == null ? 0 : 1;
+        long left = usesRows ? PipelineLimits.FETCHED : PipelineLimits.ADMITTED;
+        while (left > 0 && canAdmit()) {
+            Instance next = instances.fetchQueued();
             Invariant.check(
-                    next.before == null,
-                    "instance %d overtakes an instance of its key",
-                    next.offset);
+                    next.before < 0, "instance %d overtakes an instance of its key", next.offset);
             resting.open(next);
+            if (usesRows) {
+                left -= 1 + Resting.listRecords(next) / PipelineLimits.RECORDS_PER_FETCH;
+            } else if (next.flow != null) {
+                left--;
+            }
             instances.move(next, Phase.RUNNING);
             advance(next, atMs);
             resting.close(next);
@@ -289,11 +317,10 @@ final class Pipeline {
      * Notes the place of an output, unless its instance is forgotten or its stage has run again.
      */
     void placed(Output output, long offset) {
-        Instance instance = instances.all.get(output.ref().offset());
-        if (instance == null || output.index() < 0) {
+        if (output.index() < 0 || !instances.has(output.ref().offset())) {
             return;
         }
-        resting.open(instance);
+        Instance instance = instance(output.ref().offset());
         StageRun run = instance.task(output.ref().stage(), output.ref().item());
         if (run != null && run.state == StageRun.State.DONE && run.number == output.run()) {
             run.results()[output.index()].offset = offset;
@@ -311,7 +338,9 @@ final class Pipeline {
     }
 
     /** Undoes {@link #adopt}, and releases the payloads. */
-    void remove(Instance instance) {
+    void remove(long offset) {
+        Instance instance = instances.fetch(offset);
+        resting.close(instance);
         PackedInstance.unpack(instance);
         instance.graph.users--;
         instance.tasks().forEach(task -> queue(task).remove(task));
@@ -330,7 +359,12 @@ final class Pipeline {
         if (following != null) {
             following.releaseAll();
         }
-        instances.all.values().forEach(instance -> instance.blobs().forEach(payloads::release));
+        instances.rows.drop();
+        triggerIds.unshelve();
+        instances
+                .resident
+                .values()
+                .forEach(instance -> instance.blobs().forEach(payloads::release));
     }
 
     void count(Count count, long by) {
@@ -339,7 +373,10 @@ final class Pipeline {
 
     /** Returns an instance for a change. */
     Instance instance(long offset) {
-        Instance instance = instances.all.get(offset);
+        Instance instance = instances.resident.get(offset);
+        if (instance == null && instances.rows.size() > 0) {
+            return shelf.fetch(offset);
+        }
         if (instance == null) {
             throw new InvariantViolation(
                     "an entry names the unknown instance " + offset + " of " + name);
@@ -350,7 +387,7 @@ final class Pipeline {
 
     /** Returns the run of a stage or an item, or null. It is a copy if the instance is packed. */
     @Nullable StageRun readTask(long offset, String stage, int item) {
-        Instance instance = instances.all.get(offset);
+        Instance instance = instances.get(offset);
         int index = instance == null ? -1 : instance.graph.spec().stageIndex(stage);
         return instance == null || index < 0
                 ? null

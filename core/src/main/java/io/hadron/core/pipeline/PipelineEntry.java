@@ -238,4 +238,16 @@ public sealed interface PipelineEntry {
 
     /** See {@link InputEvent#id}. The offset is that of the instance. */
     record EventId(long offset, long id) {}
+
+    /** The entries of feature level 16. */
+    sealed interface OfRows extends PipelineEntry {}
+
+    /**
+     * Resting instances may be rows from here on. So one entry wakes and admits only {@link
+     * PipelineLimits#FETCHED} of them.
+     */
+    record RowsBegun() implements OfRows {}
+
+    /** The heap holds only this many running instances; 0 = {@code maxParallel} alone counts. */
+    record Paced(ObjectId pipeline, int mostRunning) implements OfRows {}
 }

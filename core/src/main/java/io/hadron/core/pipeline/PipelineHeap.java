@@ -3,7 +3,13 @@ package io.hadron.core.pipeline;
 /** Estimates the heap for the open instances of a pipeline, and for its unplaced outputs. */
 record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
     private static final int RUN_BYTES = 90;
-    private static final long RANGE_BYTES = 64;
+    static final long RANGE_BYTES = 64;
+
+    /** About the least heap that is reserved for a resident instance. */
+    private static final long RESIDENT_BYTES = 320;
+
+    /** A reserve up to this size hinders no other pipeline. */
+    private static final long SMALL_KEY_BYTES = 256 << 10;
 
     long instanceBytes() {
         return 200 + 160L * pipeline.graph().size();
@@ -27,9 +33,22 @@ record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
         long plain =
                 Math.max(
                         (heldBytes() - flows.openBytes) / 4 * 5,
-                        instanceBytes() * (pipeline.instances.open() - flows.openCount)
+                        instanceBytes() * (pipeline.instances.residentOpen() - flows.openCount)
                                 + outputs.heapBytes(pipeline.id));
-        return flows.openCount == 0 ? plain : plain + flowBytes(flows);
+        return plain
+                + keyBytes()
+                + (flows.openCount + pipeline.instances.rows.size() == 0 ? 0 : flowBytes(flows));
+    }
+
+    /**
+     * One event may bring all rows of its key into the heap. Where that takes a new revision, rows
+     * reserve no more than resident instances, so an upgrade leaves other pipelines their room.
+     */
+    private long keyBytes() {
+        InstanceRows rows = pipeline.instances.rows;
+        long largest = rows.counts.keys.largestBytes();
+        long resident = Math.max(SMALL_KEY_BYTES, RESIDENT_BYTES * rows.size());
+        return largest <= resident || pipeline.waits.listens() ? largest : resident;
     }
 
     private long flowBytes(Resting flows) {

@@ -271,4 +271,10 @@ public sealed interface PipelineInput {
 
     /** See {@link PipelineEntry.Identified}. Instances that are gone are ignored. */
     record Identify(PipelineEntry.Identified entry) implements PipelineInput {}
+
+    /** Begins the rules of feature level 16, unless they apply already. */
+    record BeginRows() implements PipelineInput {}
+
+    /** See {@link PipelineEntry.Paced}. Only after {@link BeginRows}. */
+    record Pace(ObjectId pipeline, int mostRunning) implements PipelineInput {}
 }

@@ -12,6 +12,9 @@ import java.util.Objects;
  * The deciding side of the machine, for one term. It passes each input to the part that decides it.
  */
 final class PipelineLeader {
+    /** The pause between two looks at work that waits for a checkpoint. */
+    private static final long CROWDED_MS = 50;
+
     private final PipelineState state;
     private final Crews crews;
     private final OpenRecord record;
@@ -75,9 +78,12 @@ final class PipelineLeader {
             case PipelineInput.TimePassed in -> {
                 clock.wallAhead(in.wallAheadMs());
                 waits.followClock();
-                waits.admit();
+                boolean crowded = state.shelving.isCrowded();
+                if (!crowded) {
+                    waits.admit();
+                }
                 attempts.expire();
-                intake.wake(clock.driverToWall(driverMs));
+                intake.wake(clock.driverToWall(driverMs), crowded);
             }
             case PipelineInput.RangeRead in -> intake.read(in, driverMs);
             case PipelineInput.RangeUndecided in ->
@@ -93,6 +99,9 @@ final class PipelineLeader {
                     record.decideLazily(new PipelineEntry.Reread(in.pipeline()));
             case PipelineInput.Upgrade _ -> intake.upgrade(driverMs);
             case PipelineInput.Safeguard _ -> intake.safeguard(driverMs);
+            case PipelineInput.BeginRows _ -> intake.beginRows(driverMs);
+            case PipelineInput.Pace in ->
+                    record.decide(new PipelineEntry.Paced(in.pipeline(), in.mostRunning()));
             case PipelineInput.BatchPlaced in ->
                     record.decideLazily(new PipelineEntry.Placed(in.target(), in.baseOffset()));
             case PipelineInput.WorkerJoined in -> step = crews.join(in);
@@ -207,7 +216,7 @@ final class PipelineLeader {
 
     private void move(PayloadMove move, List<ByteBuffer> bytes) {
         Pipeline pipeline = state.pipelines.get(move.pipeline());
-        Instance instance = pipeline == null ? null : pipeline.instances.all.get(move.offset());
+        Instance instance = pipeline == null ? null : pipeline.instances.get(move.offset());
         if (instance != null && instance.blobs().equals(move.blobs())) {
             record.decide(new PipelineEntry.Moved(move.pipeline(), move.offset()), bytes);
         }
@@ -215,6 +224,12 @@ final class PipelineLeader {
 
     /** Returns a time of the driver's clock. */
     long nextDeadlineMs() {
+        if (state.shelving.isCrowded()) {
+            return clock.toDriver(
+                    Math.min(
+                            clock.nowMs() + CROWDED_MS,
+                            Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs())));
+        }
         long machineMs =
                 waits.canAdmit()
                         ? clock.nowMs()

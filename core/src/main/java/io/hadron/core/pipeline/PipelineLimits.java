@@ -20,8 +20,14 @@ public final class PipelineLimits {
     /** The weight of a huge task within {@link #WORKER_BYTES}, so that small ones pass it. */
     public static final long HUGE_TASK_WEIGHT = 8L << 20;
 
-    /** Open instances of one pipeline on one partition. Further events wait in the stream. */
+    /**
+     * Open instances of one pipeline on one partition. Further events wait in the stream. From
+     * feature level 16 on, waiting, delayed and parked instances do not count.
+     */
     public static final int OPEN_INSTANCES = 1_000_000;
+
+    /** All open instances of one pipeline on one partition, from feature level 16 on. */
+    public static final int OPEN_WITH_ROWS = 1_000_000_000;
 
     /** The number of pipelines that an event and its ancestors may have passed. */
     public static final int HOPS = 100;
@@ -52,6 +58,15 @@ public final class PipelineLimits {
 
     /** The queued instances of a workflow that one entry lets run. Part of the stored format. */
     static final int ADMITTED = 4_096;
+
+    /**
+     * The instances that one entry wakes, and lets run, after {@link PipelineEntry.RowsBegun}. Part
+     * of the stored format.
+     */
+    static final int FETCHED = 1_024;
+
+    /** This many records of lists count as one further instance there. */
+    static final int RECORDS_PER_FETCH = 4;
 
     private PipelineLimits() {}
 

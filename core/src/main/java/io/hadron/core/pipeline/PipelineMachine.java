@@ -2,6 +2,8 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.rows.RowStore;
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Payloads.</b> Events and outputs stay in the log records that brought them. The log must be
  * kept from {@link #neededFrom} on.
  *
+ * <p><b>Rows.</b> A {@link #snapshot} may turn resting instances into rows. The driver must then
+ * take a {@link Rows#checkpoint}, and store both in one write.
+ *
  * <p><b>Time.</b> {@code driverMs} is in milliseconds since 1970, from a clock that does not jump.
  */
 public final class PipelineMachine {
@@ -38,7 +43,12 @@ public final class PipelineMachine {
 
     /** Creates a machine without any pipelines. */
     public static PipelineMachine create() {
-        return new PipelineMachine(new PipelineState());
+        return create(Rows.none());
+    }
+
+    /** Creates an empty machine whose resting instances may become rows. */
+    public static PipelineMachine create(Rows rows) {
+        return new PipelineMachine(new PipelineState(rows));
     }
 
     /**
@@ -49,7 +59,19 @@ public final class PipelineMachine {
      *     snapshot
      */
     public static PipelineMachine restore(ByteBuffer snapshot, LongConsumer onGrowth) {
-        return new PipelineMachine(SnapshotReader.decode(snapshot, onGrowth));
+        return restore(snapshot, Rows.none(), onGrowth);
+    }
+
+    /** As above, on the rows that were written with the snapshot. */
+    public static PipelineMachine restore(ByteBuffer snapshot, Rows rows, LongConsumer onGrowth) {
+        return new PipelineMachine(SnapshotReader.decode(snapshot, rows, onGrowth));
+    }
+
+    /** Returns a snapshot that also holds all rows, so that checks can compare replicas. */
+    public static List<byte[]> flatten(ByteBuffer snapshot, RowStore rows) {
+        PipelineState whole = SnapshotReader.decode(snapshot, new Rows(rows), _ -> {});
+        whole.pipelines.values().forEach(pipeline -> pipeline.shelf.fetchAll());
+        return SnapshotWriter.encode(whole, () -> {});
     }
 
     /** Applies a record that {@link OpenRecord#seal} has written. */
@@ -121,7 +143,23 @@ public final class PipelineMachine {
         Invariant.check(
                 leader == null || leader.isSealed(), "a snapshot before the open record is sealed");
         state.weightSinceSnapshot = 0;
+        state.shelving.run(onChunk);
         return SnapshotWriter.encode(state, onChunk);
+    }
+
+    /** Tells whether resting instances or changed rows call for a snapshot. */
+    public boolean wantsCheckpoint() {
+        return state.shelving.isDue();
+    }
+
+    /** Returns how many resting instances were decoded since the last call. */
+    public long takeDecoded() {
+        long count = 0;
+        for (Pipeline pipeline : state.pipelines.values()) {
+            count += pipeline.instances.rows.decoded;
+            pipeline.instances.rows.decoded = 0;
+        }
+        return count;
     }
 
     /** Returns a measure, in bytes, of the work that a replay since the last snapshot takes. */

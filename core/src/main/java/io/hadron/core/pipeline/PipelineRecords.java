@@ -122,6 +122,8 @@ public final class PipelineRecords {
                 out.writeNumber(e.end());
                 out.writeFlag(e.byWork());
             }
+            case PipelineEntry.RowsBegun _ -> out.writeNumber(80);
+            case PipelineEntry.Paced e -> numbers(out, 81, e.pipeline().value(), e.mostRunning());
             case Woken e -> numbers(out, 5, e.pipeline().value(), e.dueMs(), e.atMs());
             case Taken e -> {
                 write(out, 6, e.ref(), e.atMs());
@@ -238,6 +240,8 @@ public final class PipelineRecords {
             case 55 ->
                     new PipelineEntry.KeysChosen(
                             in.readObject(), in.readText(), in.readNumber(), in.readFlag());
+            case 80 -> new PipelineEntry.RowsBegun();
+            case 81 -> new PipelineEntry.Paced(in.readObject(), in.readInt());
             default -> FlowRecords.read(in, type, item);
         };
     }

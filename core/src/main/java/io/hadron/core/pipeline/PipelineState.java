@@ -19,6 +19,7 @@ import io.hadron.core.pipeline.PipelineEntry.Taken;
 import io.hadron.core.pipeline.PipelineEntry.Unmatched;
 import io.hadron.core.pipeline.PipelineEntry.Upgraded;
 import io.hadron.core.pipeline.PipelineEntry.Woken;
+import io.hadron.core.rows.Rows;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,6 +66,12 @@ final class PipelineState {
     /** An instance has had an {@link EventIdentity}, or a pipeline has been a copy. */
     boolean identified;
 
+    /** See {@link PipelineEntry.RowsBegun}. */
+    boolean usesRows;
+
+    final Rows rows;
+    final Shelving shelving = new Shelving(this);
+
     /** See {@link PipelineMachine#weightSinceSnapshot}. It is not stored. */
     long weightSinceSnapshot;
 
@@ -79,6 +86,10 @@ final class PipelineState {
     private final StartApplier starts = new StartApplier(payloads);
     private final AttemptApplier attempts = new AttemptApplier(payloads, outputs);
 
+    PipelineState(Rows rows) {
+        this.rows = rows;
+    }
+
     boolean isUsed() {
         return term > 0;
     }
@@ -92,6 +103,11 @@ final class PipelineState {
             case Begun e -> begun(e);
             case Upgraded e -> upgraded(e);
             case PipelineEntry.Safeguarded _ -> safeguarded();
+            case PipelineEntry.RowsBegun _ -> rowsBegun();
+            case PipelineEntry.Paced e -> {
+                Invariant.check(usesRows, "a pace before the rules of its level");
+                require(e.pipeline()).mostRunning = e.mostRunning();
+            }
             case Defined e -> defined(e);
             case Removed e -> removed(e);
             case PauseChanged e -> pauseChanged(e);
@@ -175,7 +191,7 @@ final class PipelineState {
     private void copied(Pipeline pipeline, CopyEntry entry) {
         if (pipeline.following == null) {
             Invariant.check(
-                    safeguarded && pipeline.instances.all.isEmpty(),
+                    safeguarded && pipeline.instances.isEmpty(),
                     "%s is copied over instances",
                     pipeline.name);
             pipeline.following = new Following(pipeline);
@@ -222,6 +238,13 @@ final class PipelineState {
         pipelines.values().forEach(each -> each.strays.offers.blurredTo = each.input.receivedTo);
     }
 
+    private void rowsBegun() {
+        Invariant.check(safeguarded && !usesRows, "the rules of level 16 begin out of order");
+        usesRows = true;
+        pipelines.values().forEach(pipeline -> pipeline.usesRows = true);
+        shelving.mark();
+    }
+
     private void defined(Defined entry) {
         Invariant.check(isUsed(), "a pipeline before the first term");
         Invariant.check(
@@ -247,7 +270,9 @@ final class PipelineState {
 
     private Pipeline created(Defined entry) {
         Pipeline pipeline =
-                new Pipeline(entry.pipeline(), entry.name(), entry.start(), payloads, outputs);
+                new Pipeline(
+                        entry.pipeline(), entry.name(), entry.start(), payloads, outputs, rows);
+        pipeline.usesRows = usesRows;
         Long formerHead = formerHeads.get(entry.name());
         if (formerHead != null) {
             pipeline.keyForms.renew(formerHead, entry.atMs() + pipeline.id.value());
@@ -304,7 +329,7 @@ final class PipelineState {
         Pipeline pipeline = require(entry.pipeline());
         Invariant.check(upgraded, "a restore before the upgrade");
         Invariant.check(
-                pipeline.instances.all.isEmpty(), "%s is restored over instances", pipeline.name);
+                pipeline.instances.isEmpty(), "%s is restored over instances", pipeline.name);
         pipeline.input.head = entry.progress().head();
         pipeline.input.undecided.clear();
         pipeline.input.undecided.putAll(entry.progress().unfinished());

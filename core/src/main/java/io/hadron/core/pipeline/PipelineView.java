@@ -1,25 +1,25 @@
 package io.hadron.core.pipeline;
 
-import java.util.Collection;
+import io.hadron.core.rows.RowKey;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.SortedMap;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** A pipeline on one partition, for reading. */
 public final class PipelineView {
     private static final int SCANNED = 1_000;
 
-    private final Pipeline pipeline;
+    final Pipeline pipeline;
     private final OutputLanes outputs;
     private final Crews crews;
 
@@ -67,6 +67,9 @@ public final class PipelineView {
             long deadLettered,
             long lost) {}
 
+    /** The stages of a revision that an instance may still run. */
+    public record Left(Graph graph, BitSet stages) {}
+
     PipelineView(Pipeline pipeline, OutputLanes outputs, Crews crews) {
         this.pipeline = pipeline;
         this.outputs = outputs;
@@ -112,8 +115,8 @@ public final class PipelineView {
     /** Counts the workers that would get a task when a time limit, a delay or a back-off ends. */
     public long expectantWorkers() {
         boolean timed =
-                !pipeline.resting.timers.isEmpty()
-                        || !pipeline.instances.delayed.isEmpty()
+                waits().nextEndMs() != Flow.NEVER
+                        || pipeline.instances.nextWakeMs() != Long.MAX_VALUE
                         || pipeline.instances.running > 0;
         return !timed
                 ? 0
@@ -145,11 +148,9 @@ public final class PipelineView {
 
     /** Returns the offsets of the instances that are open or have unplaced outputs, ascending. */
     public LongStream unfinishedInstances() {
-        LongStream open =
-                pipeline.instances.all.values().stream()
-                        .filter(instance -> !instance.phase.isEnded())
-                        .mapToLong(instance -> instance.offset);
-        return LongStream.concat(open, unplacedOutputs().mapToLong(output -> output.ref().offset()))
+        return LongStream.concat(
+                        openOffsets(0),
+                        unplacedOutputs().mapToLong(output -> output.ref().offset()))
                 .sorted()
                 .distinct();
     }
@@ -163,7 +164,7 @@ public final class PipelineView {
 
     /** Returns the key of a stage, or null if the instance is unknown. */
     public @Nullable StageKey key(long offset, String stage) {
-        Instance instance = pipeline.instances.all.get(offset);
+        Instance instance = pipeline.instances.get(offset);
         return instance == null ? null : new TaskKeys(pipeline, crews).of(instance, stage);
     }
 
@@ -175,6 +176,14 @@ public final class PipelineView {
     /** Returns how many more events may start instances now. */
     public int room() {
         return pipeline.room();
+    }
+
+    /**
+     * Returns how many events should start in one turn. Further ones would be queued whatever
+     * {@code maxParallel} says, and so become rows twice.
+     */
+    public int startsPerTurn() {
+        return pipeline.usesRows ? PipelineLimits.FETCHED : Integer.MAX_VALUE;
     }
 
     /** Returns an estimate of the heap for one open instance, with its part of a snapshot. */
@@ -213,7 +222,7 @@ public final class PipelineView {
         return new Counts(
                 table.open(),
                 table.running,
-                table.parked.size(),
+                table.parked.size() + (int) table.rows.parked.count(),
                 count(Pipeline.Count.STARTED),
                 count(Pipeline.Count.DONE),
                 count(Pipeline.Count.CANCELLED),
@@ -223,7 +232,7 @@ public final class PipelineView {
 
     public FlowCounts flowCounts() {
         return new FlowCounts(
-                pipeline.instances.waiting,
+                pipeline.instances.waiting + pipeline.instances.rows.counts.in(Phase.WAITING),
                 count(Pipeline.Count.COMPENSATED),
                 count(Pipeline.Count.DUPLICATES),
                 count(Pipeline.Count.UNCLAIMED));
@@ -339,7 +348,7 @@ public final class PipelineView {
     }
 
     public @Nullable InstanceView instance(long offset) {
-        Instance instance = pipeline.instances.all.get(offset);
+        Instance instance = pipeline.instances.get(offset);
         return instance == null ? null : new InstanceView(instance);
     }
 
@@ -348,36 +357,81 @@ public final class PipelineView {
      * stage.
      */
     public Stream<InstanceView> instances(long from, boolean parkedOnly) {
-        InstanceTable table = pipeline.instances;
-        Map.Entry<Long, Instance> first = table.all.ceilingEntry(from);
-        if (first == null) {
-            return Stream.empty();
-        }
-        Collection<Instance> tail =
-                parkedOnly
-                        ? table.parked.tailSet(first.getValue())
-                        : table.all.tailMap(from).values();
-        return views(tail);
+        return views(new InstanceOffsets(pipeline.instances, parkedOnly).up(from, Long.MAX_VALUE));
     }
 
     /** Returns the instances up to an offset, the newest first. */
     public Stream<InstanceView> instancesDownFrom(long offset, boolean parkedOnly) {
-        InstanceTable table = pipeline.instances;
-        Map.Entry<Long, Instance> first = table.all.floorEntry(offset);
-        if (first == null) {
-            return Stream.empty();
-        }
-        return views(
-                parkedOnly
-                        ? table.parked.descendingSet().tailSet(first.getValue())
-                        : table.all.descendingMap().tailMap(offset).values());
+        return views(new InstanceOffsets(pipeline.instances, parkedOnly).down(offset));
     }
 
-    private static Stream<InstanceView> views(Collection<Instance> tail) {
-        // The collection's own stream would count the whole tail first.
-        return StreamSupport.stream(
-                        Spliterators.spliteratorUnknownSize(tail.iterator(), Spliterator.ORDERED),
-                        false)
-                .map(InstanceView::new);
+    private Stream<InstanceView> views(LongStream offsets) {
+        return offsets.mapToObj(offset -> new InstanceView(pipeline.instances.require(offset)));
+    }
+
+    /** Returns the offsets of the open instances from this one on, ascending. It decodes no row. */
+    public LongStream openOffsets(long from) {
+        return new InstanceOffsets(pipeline.instances, false)
+                .up(from, Long.MAX_VALUE)
+                .filter(offset -> {
+                    Instance resident = pipeline.instances.resident.get(offset);
+                    return resident == null || !resident.phase.isEnded();
+                });
+    }
+
+    /**
+     * Returns the offsets of a key's instances, ascending. A list of {@code most} may lack any
+     * further ones.
+     */
+    public List<Long> offsetsOfKey(long keyHash, int most) {
+        List<Long> found = new ArrayList<>();
+        pipeline.instances.resident.values().stream()
+                .filter(instance -> instance.keyHash == keyHash)
+                .limit(most)
+                .forEach(instance -> found.add(instance.offset));
+        InstanceRows rows = pipeline.instances.rows;
+        for (RowKey row = rows.nextOfKey(new RowKey(keyHash, 0, 0));
+                row != null && found.size() < most;
+                row = rows.nextOfKey(row.next())) {
+            found.add(row.offset());
+        }
+        Collections.sort(found);
+        return found;
+    }
+
+    /** Counts the open instances by the stages that they have left. It reads no row. */
+    public Map<Left, Long> stagesLeft() {
+        Map<Left, Long> counts = new LinkedHashMap<>(pipeline.instances.rows.counts.left);
+        for (Instance instance : pipeline.instances.resident.values()) {
+            if (!instance.phase.isEnded()) {
+                counts.merge(
+                        new Left(instance.graph, PackedInstance.stagesLeft(instance)),
+                        1L,
+                        Long::sum);
+            }
+        }
+        return counts;
+    }
+
+    /** Returns the number of instances that are rows on this replica. */
+    public int rows() {
+        return pipeline.instances.rows.size();
+    }
+
+    /** Estimates the disk space for these instances, with their events and outputs. */
+    public long rowBytes() {
+        return pipeline.instances.rows.diskBytes();
+    }
+
+    /** See {@link PipelineEntry.Paced}. */
+    public int mostRunning() {
+        return pipeline.mostRunning;
+    }
+
+    /**
+     * Tells whether delays are over that no entry has ended yet. New events would overtake them.
+     */
+    public boolean isWaking() {
+        return pipeline.waking;
     }
 }

@@ -131,7 +131,8 @@ public final class PipelinesView {
         long below = state.payloads.moveBelow(slackBytes);
         List<PayloadMove> moves = new ArrayList<>();
         for (Pipeline pipeline : below == 0 ? List.<Pipeline>of() : state.pipelines.values()) {
-            for (Instance instance : pipeline.instances.all.values()) {
+            addRows(pipeline, below, most, moves);
+            for (Instance instance : pipeline.instances.resident.values()) {
                 // The event is the oldest payload of an instance.
                 if (instance.root.logOffset() >= 0
                         && instance.root.span.position < below
@@ -141,5 +142,48 @@ public final class PipelinesView {
             }
         }
         return moves;
+    }
+
+    private static void addRows(Pipeline pipeline, long below, int most, List<PayloadMove> moves) {
+        InstanceRows rows = pipeline.instances.rows;
+        var offsets = rows.payloads.below(below).iterator();
+        for (int left = PipelineLimits.FETCHED;
+                left > 0 && moves.size() < most && offsets.hasNext(); ) {
+            Instance instance = rows.require(offsets.nextLong());
+            moves.add(new PayloadMove(pipeline.id, instance.offset, instance.blobs()));
+            left -= 1 + moves.getLast().blobs().size() / PipelineLimits.RECORDS_PER_FETCH;
+        }
+    }
+
+    /** Tells whether work that changes many instances must wait until a checkpoint is written. */
+    public boolean isCrowded() {
+        return state.shelving.isCrowded();
+    }
+
+    /**
+     * Estimates the heap that resting instances and changed rows have taken since the last
+     * checkpoint.
+     */
+    public long grownBytes() {
+        return state.shelving.grownBytes();
+    }
+
+    /** Tells whether the time limits of a pipeline must wait until its outputs are placed. */
+    public boolean awaitsOutputs(ObjectId id) {
+        return state.shelving.awaitsOutputs(state.require(id));
+    }
+
+    /** Tells whether a step, a replay or a snapshot may read the disk. */
+    public boolean mayReadRows() {
+        return state.shelving.mayRead();
+    }
+
+    /** Returns the sum of {@link PipelineView#rowBytes}. */
+    public long rowBytes() {
+        long bytes = 0;
+        for (Pipeline pipeline : state.pipelines.values()) {
+            bytes += pipeline.instances.rows.diskBytes();
+        }
+        return bytes;
     }
 }

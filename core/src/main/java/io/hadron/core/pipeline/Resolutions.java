@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 record Resolutions(PipelineState state, OpenRecord record, MachineClock clock) {
     PipelineStep resolve(PipelineInput.Resolve input) {
         Pipeline pipeline = state.require(input.pipeline());
-        Instance instance = pipeline.instances.all.get(input.offset());
+        Instance instance = pipeline.instances.get(input.offset());
         if (instance == null) {
             return PipelineStep.refused(PipelineOutcome.Refusal.UNKNOWN_INSTANCE);
         }
@@ -69,7 +69,7 @@ record Resolutions(PipelineState state, OpenRecord record, MachineClock clock) {
         if (run == null || run.state != State.PARKED) {
             return item < 0 ? "is not parked" : "has no parked item " + item;
         }
-        return instance.before != null || instance.timeMs > 0
+        return instance.before >= 0 || instance.timeMs > 0
                 ? "has not had its turn yet; retry it"
                 : null;
     }

@@ -1,6 +1,8 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.pipeline.StageRun.State;
+import io.hadron.core.rows.RowKey;
+import io.hadron.core.rows.RowTable;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.TreeSet;
@@ -14,8 +16,9 @@ final class Resting {
     int openCount;
     long openBytes;
     long listBytes;
+    long packedBytes;
 
-    final TreeSet<Instance> timers =
+    private final TreeSet<Instance> timers =
             new TreeSet<>(
                     Comparator.<Instance>comparingLong(instance -> instance.flow().wakeMs)
                             .thenComparing(Instance.BY_OFFSET));
@@ -34,6 +37,27 @@ final class Resting {
         if (instance.flow != null && opened.add(instance)) {
             PackedInstance.unpack(instance);
         }
+    }
+
+    /** Opens an instance that comes from its row. */
+    void fetched(Instance instance) {
+        if (instance.flow != null && instance.flow.wakeMs != Flow.NEVER) {
+            timers.add(instance);
+        }
+        open(instance);
+    }
+
+    /**
+     * Returns the time and the offset of the next timer; the time is {@link Flow#NEVER} if there is
+     * none.
+     */
+    RowKey nextTimer() {
+        RowKey own =
+                timers.isEmpty()
+                        ? new RowKey(Flow.NEVER, 0, Long.MAX_VALUE)
+                        : new RowKey(timers.first().flow().wakeMs, 0, timers.first().offset);
+        RowTable stored = instances.rows.timers;
+        return stored.isEmpty() || own.isBelow(stored.first()) ? own : stored.first();
     }
 
     void close() {
@@ -92,12 +116,14 @@ final class Resting {
         instances.historyHeapBytes += ended ? bytes - flow.heapBytes : 0;
         flow.heapBytes = bytes;
         flow.counted = !ended;
+        flow.rests = instance.phase.isResting();
         count(flow, 1);
     }
 
     private void count(Flow flow, int sign) {
         if (flow.counted) {
             openCount += sign;
+            packedBytes += flow.rests ? (long) sign * flow.heapBytes : 0;
             openBytes += (long) sign * flow.heapBytes;
             listBytes += (long) sign * flow.listBytes;
         }
@@ -139,7 +165,14 @@ final class Resting {
         return wants;
     }
 
-    private static int listBytes(Instance instance) {
+    static int listBytes(Instance instance) {
+        return (int)
+                Math.min(
+                        Integer.MAX_VALUE / 2,
+                        listRecords(instance) * instance.graph.sizes.listRecord());
+    }
+
+    static long listRecords(Instance instance) {
         long records = 0;
         for (StageRun run : instance.runs) {
             if (run != null && instance.graph.flow.node(run.stage).makesList()) {
@@ -148,7 +181,7 @@ final class Resting {
                 }
             }
         }
-        return (int) Math.min(Integer.MAX_VALUE / 2, records * instance.graph.sizes.listRecord());
+        return records;
     }
 
     private static int unpackedBytes(Instance instance) {

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,27 +19,25 @@ final class SnapshotReader {
 
     private final ByteReader in;
     private final LongConsumer onGrowth;
-    private final PipelineState state = new PipelineState();
-    private final Crews noWorkers = new Crews(state);
+    private final PipelineState state;
+    private final Crews noWorkers;
     private final Map<Long, PayloadTable.Span> spans = new TreeMap<>();
     private final List<String> texts = new ArrayList<>();
-    private final List<Link> links = new ArrayList<>();
 
     /** The version has the parts that workflows need. */
     private boolean flowParts;
 
-    /** The place of an instance in the list of its key. */
-    private record Link(Instance instance, long before, boolean last) {}
-
-    private SnapshotReader(ByteBuffer bytes, LongConsumer onGrowth) {
+    private SnapshotReader(ByteBuffer bytes, Rows rows, LongConsumer onGrowth) {
+        this.state = new PipelineState(rows);
+        this.noWorkers = new Crews(state);
         this.onGrowth = onGrowth;
         this.in = new ByteReader(bytes);
     }
 
     /** Reads a snapshot, or throws {@link MalformedConsumerDataException}. */
-    static PipelineState decode(ByteBuffer bytes, LongConsumer onGrowth) {
+    static PipelineState decode(ByteBuffer bytes, Rows rows, LongConsumer onGrowth) {
         try {
-            return new SnapshotReader(bytes, onGrowth).read();
+            return new SnapshotReader(bytes, rows, onGrowth).read();
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new MalformedConsumerDataException("the snapshot of pipelines is invalid: " + e);
         }
@@ -46,7 +45,8 @@ final class SnapshotReader {
 
     private PipelineState read() {
         int version = in.readInt();
-        state.upgraded = version >= SnapshotWriter.UPGRADED && version <= SnapshotWriter.IDENTIFIED;
+        state.upgraded = version >= SnapshotWriter.UPGRADED && version <= SnapshotWriter.ROWS;
+        state.usesRows = version >= SnapshotWriter.ROWS;
         state.safeguarded = version >= SnapshotWriter.SAFEGUARDED;
         state.identified = version >= SnapshotWriter.IDENTIFIED;
         flowParts = version >= SnapshotWriter.WORKFLOWS;
@@ -63,7 +63,7 @@ final class SnapshotReader {
                 in,
                 () -> {
                     PayloadTable.Span span =
-                            state.payloads.restore(in.readNumber(), in.readNumber());
+                            PayloadTable.Span.sealed(in.readNumber(), in.readNumber());
                     spans.put(span.logOffset, span);
                 });
         Lists.each(in, this::lane);
@@ -76,8 +76,19 @@ final class SnapshotReader {
         }
         if (state.safeguarded) {
             state.pipelines.values().forEach(pipeline -> pipeline.strays.read(in));
-            state.pipelines.values().forEach(pipeline -> pipeline.triggerIds.read(in));
+            for (Pipeline pipeline : state.pipelines.values()) {
+                if (state.usesRows) {
+                    pipeline.triggerIds.readWithRows(in);
+                } else {
+                    pipeline.triggerIds.read(in);
+                }
+            }
             state.pipelines.values().forEach(pipeline -> pipeline.waits.lacksIds = in.readFlag());
+        }
+        if (state.usesRows) {
+            state.identified = in.readFlag();
+            state.pipelines.values().forEach(pipeline -> pipeline.shelf.read(in));
+            state.shelving.mark();
         }
         if (state.identified && !in.atEnd()) {
             Lists.each(in, () -> state.formerHeads.put(text(), in.readNumber()));
@@ -121,7 +132,13 @@ final class SnapshotReader {
     private void pipeline() {
         Pipeline pipeline =
                 new Pipeline(
-                        in.readObject(), text(), in.readNumber(), state.payloads, state.outputs);
+                        in.readObject(),
+                        text(),
+                        in.readNumber(),
+                        state.payloads,
+                        state.outputs,
+                        state.rows);
+        pipeline.usesRows = state.usesRows;
         state.pipelines.put(pipeline.id, pipeline);
         pipeline.safeguarded = state.safeguarded;
         pipeline.paused = in.readFlag();
@@ -159,18 +176,6 @@ final class SnapshotReader {
         }
         Lists.each(in, () -> instance(pipeline)); // the history
         Lists.each(in, () -> instance(pipeline));
-        for (Link link : links) {
-            if (pipeline.following != null) {
-                link.instance.inLane = true;
-                link.instance.before = link.instance.standIn(link.before);
-                continue;
-            }
-            pipeline.instances.restoreLane(
-                    link.instance,
-                    link.before < 0 ? null : known(pipeline.instances.all, link.before),
-                    link.last);
-        }
-        links.clear();
     }
 
     private void instance(Pipeline pipeline) {
@@ -190,7 +195,11 @@ final class SnapshotReader {
         instance.truncated = in.readFlag();
         instance.identity = state.identified ? EventIdentity.read(in) : null;
         if (in.readFlag()) {
-            links.add(new Link(instance, in.readSigned(), in.readFlag()));
+            instance.inLane = true;
+            instance.before = in.readSigned();
+            if (!state.usesRows) {
+                boolean _ = in.readFlag(); // tells older versions the end of the line
+            }
         }
         if (flowParts && in.readFlag()) {
             FlowCodec.Reader reader =
@@ -202,7 +211,8 @@ final class SnapshotReader {
             progress(instance);
         }
         pipeline.adopt(instance);
-        if (pipeline.instances.all.size() % INSTANCES_PER_REPORT == 0) {
+        pipeline.instances.rows.decoded += instance.phase.isResting() ? 1 : 0;
+        if (pipeline.instances.size() % INSTANCES_PER_REPORT == 0) {
             onGrowth.accept(
                     state.pipelines.values().stream()
                             .map(each -> new PipelineView(each, state.outputs, noWorkers))
@@ -276,7 +286,7 @@ final class SnapshotReader {
         return text;
     }
 
-    private static <T> T known(Map<Long, T> map, long key) {
+    static <T> T known(Map<Long, T> map, long key) {
         T found = map.get(key);
         if (found == null) {
             throw new MalformedConsumerDataException(

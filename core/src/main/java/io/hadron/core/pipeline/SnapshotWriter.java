@@ -31,6 +31,9 @@ final class SnapshotWriter {
     /** The version with the identities of events, and with copies from another cluster. */
     static final int IDENTIFIED = 6;
 
+    /** The version after {@link PipelineEntry.RowsBegun}. It is valid only with its rows. */
+    static final int ROWS = 7;
+
     /** A text is written once and then named by its number. This many texts are remembered. */
     static final int TEXTS = 10_000;
 
@@ -46,7 +49,7 @@ final class SnapshotWriter {
         this.out = new ByteWriter(onChunk);
         this.flows = new FlowCodec.Writer(out, this::text, this::write, state.safeguarded);
         this.safeguarded = state.safeguarded;
-        this.identified = state.identified;
+        this.identified = state.identified || state.usesRows;
         this.workflows = state.workflows || safeguarded;
     }
 
@@ -63,7 +66,7 @@ final class SnapshotWriter {
         numbers(
                 out,
                 safeguarded
-                        ? (identified ? IDENTIFIED : SAFEGUARDED)
+                        ? (state.usesRows ? ROWS : identified ? IDENTIFIED : SAFEGUARDED)
                         : workflows
                                 ? WORKFLOWS
                                 : restored ? RESTORED : state.upgraded ? UPGRADED : VERSION,
@@ -87,8 +90,18 @@ final class SnapshotWriter {
         }
         if (state.safeguarded) {
             state.pipelines.values().forEach(pipeline -> pipeline.strays.write(out));
-            state.pipelines.values().forEach(pipeline -> pipeline.triggerIds.write(out));
+            for (Pipeline pipeline : state.pipelines.values()) {
+                if (state.usesRows) {
+                    pipeline.triggerIds.writeWithRows(out);
+                } else {
+                    pipeline.triggerIds.write(out);
+                }
+            }
             state.pipelines.values().forEach(pipeline -> out.writeFlag(pipeline.waits.lacksIds));
+        }
+        if (state.usesRows) {
+            out.writeFlag(state.identified);
+            state.pipelines.values().forEach(pipeline -> pipeline.shelf.write(out));
         }
         if (!state.formerHeads.isEmpty()) {
             Lists.write(
@@ -168,16 +181,16 @@ final class SnapshotWriter {
         if (pipeline.following != null) {
             pipeline.following.write(out, this::write);
         }
-        Lists.write(out, pipeline.instances.history, this::write);
-        out.writeNumber(pipeline.instances.open());
-        for (Instance instance : pipeline.instances.all.values()) {
+        Lists.write(out, pipeline.instances.history, ended -> write(pipeline, ended));
+        out.writeNumber(pipeline.instances.residentOpen());
+        for (Instance instance : pipeline.instances.resident.values()) {
             if (!instance.phase.isEnded()) {
-                write(instance);
+                write(pipeline, instance);
             }
         }
     }
 
-    private void write(Instance instance) {
+    private void write(Pipeline pipeline, Instance instance) {
         out.writeNumber(instance.offset);
         if (identified) {
             out.writeSigned(instance.graph.key);
@@ -199,8 +212,12 @@ final class SnapshotWriter {
         }
         out.writeFlag(instance.inLane);
         if (instance.inLane) {
-            out.writeSigned(instance.before == null ? -1 : instance.before.offset);
-            out.writeFlag(instance.behind == null);
+            out.writeSigned(instance.before);
+            if (!pipeline.usesRows) {
+                out.writeFlag(
+                        pipeline.following != null
+                                || pipeline.instances.lanes.behind(instance) < 0);
+            }
         }
         if (workflows) {
             out.writeFlag(instance.flow != null);

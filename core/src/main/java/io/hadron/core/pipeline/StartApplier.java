@@ -110,8 +110,10 @@ final class StartApplier {
         InstanceTable instances = pipeline.instances;
         Invariant.check(
                 instances.nextWakeMs() <= entry.dueMs(), "no delay ends by %d", entry.dueMs());
-        while (instances.nextWakeMs() <= entry.dueMs()) {
-            instances.wake(instances.delayed.first());
+        for (int left = pipeline.usesRows ? PipelineLimits.FETCHED : Integer.MAX_VALUE;
+                left > 0 && instances.nextWakeMs() <= entry.dueMs();
+                left--) {
+            instances.wake(instances.fetchDelayed());
         }
     }
 }

@@ -20,6 +20,9 @@ public final class StateExport {
     /** Bounds the time and the heap that a freeze takes. */
     private static final int MOST_FROZEN = 100_000;
 
+    /** The heap for a frozen instance, without its bytes. */
+    private static final int FROZEN_BYTES = 300;
+
     private final PipelineState state;
     private final Pipeline pipeline;
     private final PipelineView view;
@@ -67,6 +70,11 @@ public final class StateExport {
                 + sentHead.stream().mapToLong(ByteBuffer::remaining).sum();
     }
 
+    /** Returns the part of {@link #heapBytes} that grows while the reader is away. Cheap. */
+    public long changeBytes() {
+        return unsent.heapBytes();
+    }
+
     public void pageRead() {
         if (pages.size() == 0) {
             neededFrom = Long.MAX_VALUE;
@@ -83,7 +91,7 @@ public final class StateExport {
             return false;
         }
         changed = true;
-        Instance instance = pipeline.instances.all.get(next.getKey());
+        Instance instance = pipeline.instances.get(next.getKey());
         if (instance == null) {
             pages.add(CopyItem.Kind.GONE, next.getKey(), CopyItem.NO_BYTES);
             return true;
@@ -101,9 +109,15 @@ public final class StateExport {
         return true;
     }
 
-    /** Tells whether the reader has caught up far enough for a freeze. */
-    public boolean canFreeze() {
-        return unsent.count() + pages.size() <= MOST_FROZEN;
+    /**
+     * Tells whether the reader has caught up far enough for a freeze, which may bring rows of this
+     * size into the heap.
+     */
+    public boolean canFreeze(long mostBytes) {
+        InstanceRows rows = pipeline.instances.rows;
+        long each = FROZEN_BYTES + rows.counts.bytes / Math.max(1, rows.size());
+        return unsent.count() + pages.size() <= MOST_FROZEN
+                && each * Math.min(unsent.count(), rows.size()) <= mostBytes;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,6 +23,9 @@ public final class StateImport {
     private static final int MOST_ITEM_BYTES = 32 << 20;
     private static final int MOST_GRAPHS = 10_000;
 
+    /** The items and removals of one call. Each may read a row. */
+    private static final int STEP_ITEMS = 8_192;
+
     private final Pipeline pipeline;
     private final OpenRecord record;
     private final Map<Long, Graph> graphs = new TreeMap<>();
@@ -32,6 +36,14 @@ public final class StateImport {
 
     private @Nullable ByteBuffer item;
     private boolean begun;
+
+    /** The page that is not taken whole yet, and its checked item that waits for removals. */
+    private @Nullable Unfinished unfinished;
+
+    private @Nullable CopyItem checked;
+    private int stepLeft;
+
+    private record Unfinished(CopyPage page, ByteBuffer body, Predicate<QualifiedName> writable) {}
 
     /** The last instance is equal to the one that an earlier session has brought. */
     private boolean skipping;
@@ -50,35 +62,62 @@ public final class StateImport {
     }
 
     /**
-     * Takes the next page. The pipeline must not be merging a round.
+     * Takes the next page, or begins to: see {@link #isBusy}. The pipeline must not be merging a
+     * round.
      *
      * @param writable tells whether the state may send outputs to a stream
      * @return why the page is refused, which ends the import; or null
      */
     public @Nullable String take(CopyPage page, Predicate<QualifiedName> writable) {
-        ByteBuffer body = page.body().duplicate();
-        while (body.hasRemaining()) {
+        unfinished = new Unfinished(page, page.body().duplicate(), writable);
+        return goOn();
+    }
+
+    /**
+     * Tells whether the last page needs {@link #goOn}. One item may stand for the removal of
+     * millions of instances.
+     */
+    public boolean isBusy() {
+        return unfinished != null;
+    }
+
+    /** Takes a further piece of the last page. Returns as {@link #take} does. */
+    public @Nullable String goOn() {
+        Unfinished rest = Objects.requireNonNull(unfinished);
+        for (stepLeft = STEP_ITEMS; stepLeft > 0; stepLeft--) {
             CopyItem next;
             try {
-                next = read(body, page);
-                if (next == null) {
-                    break;
-                }
-                require(
-                        (next.kind() == CopyItem.Kind.END)
-                                == (page.endsRound() && !body.hasRemaining()),
-                        "a round does not end with its page");
-                for (QualifiedName stream : check(next, page)) {
-                    require(
-                            writable.test(stream),
-                            "it writes to " + stream + ", which the sender may not do");
-                }
+                next = checked != null ? checked : readChecked(rest);
             } catch (InvariantViolation | IllegalArgumentException | IndexOutOfBoundsException e) {
+                unfinished = null;
                 return String.valueOf(e.getMessage());
             }
-            decide(next);
+            if (next == null) {
+                unfinished = null;
+                break;
+            }
+            checked = dropUnconfirmed(next) ? null : next;
+            if (checked == null) {
+                decide(next);
+            }
         }
         return null;
+    }
+
+    private @Nullable CopyItem readChecked(Unfinished rest) {
+        CopyItem next = rest.body.hasRemaining() ? read(rest.body, rest.page) : null;
+        if (next != null) {
+            require(
+                    (next.kind() == CopyItem.Kind.END)
+                            == (rest.page.endsRound() && !rest.body.hasRemaining()),
+                    "a round does not end with its page");
+            for (QualifiedName stream : check(next, rest.page)) {
+                require(
+                        rest.writable.test(stream),
+                        "it writes to " + stream + ", which the sender may not do");
+            }
+        }
+        return next;
     }
 
     /** Returns null if the item goes on in the next page. */
@@ -147,7 +186,7 @@ public final class StateImport {
                 expected.add(output.output().blob());
                 return List.of(output.stream());
             }
-            case IDS -> new TriggerIds().readSegment(in);
+            case IDS -> new TriggerIds(Rows.none()).readSegment(in);
             case END -> checkHead(in, page);
             case GONE, BEGIN -> require(in.atEnd(), "an item has the wrong size");
             case PAYLOAD -> expected.remove();
@@ -159,7 +198,13 @@ public final class StateImport {
         if (!in.atEnd()) {
             PayloadTable none = new PayloadTable();
             Pipeline scratch =
-                    new Pipeline(pipeline.id, pipeline.name, 0, none, new OutputLanes(none));
+                    new Pipeline(
+                            pipeline.id,
+                            pipeline.name,
+                            0,
+                            none,
+                            new OutputLanes(none),
+                            Rows.none());
             boolean _ = CopyHead.read(in, scratch);
             TriggerIds.Kept _ = TriggerIds.Kept.read(in);
             require(
@@ -184,8 +229,7 @@ public final class StateImport {
                 }
             }
             case INSTANCE, UPDATE -> {
-                dropUnconfirmed(next.key());
-                Instance own = pipeline.instances.all.get(next.key());
+                Instance own = pipeline.instances.get(next.key());
                 skipping =
                         own != null
                                 && !following().isStaged(next.key())
@@ -196,7 +240,7 @@ public final class StateImport {
             }
             case END -> {
                 if (next.bytes().hasRemaining()) {
-                    dropUnconfirmed(Long.MAX_VALUE - 1);
+
                     stage(next);
                 }
             }
@@ -207,13 +251,26 @@ public final class StateImport {
         }
     }
 
-    private void dropUnconfirmed(long below) {
-        if (below >= unconfirmedFrom) {
-            for (long offset : pipeline.instances.all.subMap(unconfirmedFrom, below).keySet()) {
-                stage(new CopyItem(CopyItem.Kind.GONE, offset, CopyItem.NO_BYTES));
+    /**
+     * Removes the instances that the first round has passed over. Returns false if more are left.
+     */
+    private boolean dropUnconfirmed(CopyItem next) {
+        long below =
+                switch (next.kind()) {
+                    case INSTANCE, UPDATE -> next.key();
+                    case END -> next.bytes().hasRemaining() ? Long.MAX_VALUE - 1 : -1;
+                    case BEGIN, GRAPH, GONE, OUTPUT, PAYLOAD, IDS -> -1;
+                };
+        for (; unconfirmedFrom <= below && stepLeft > 0; stepLeft--) {
+            long offset = pipeline.instances.ceiling(unconfirmedFrom);
+            if (offset < 0 || offset >= below) {
+                unconfirmedFrom = below + 1;
+                break;
             }
-            unconfirmedFrom = below + 1;
+            stage(new CopyItem(CopyItem.Kind.GONE, offset, CopyItem.NO_BYTES));
+            unconfirmedFrom = offset + 1;
         }
+        return unconfirmedFrom > below;
     }
 
     private void stage(CopyItem next) {

@@ -165,7 +165,7 @@ public final class StraysView {
     }
 
     public boolean hasInstance(long offset) {
-        return pipeline.instances.all.containsKey(offset);
+        return pipeline.instances.has(offset);
     }
 
     public boolean isOpen(long keyHash, long keyCheck) {
@@ -175,7 +175,7 @@ public final class StraysView {
     /** Tells whether an instance of a key, below an offset, lacks an event. */
     public boolean lacksEvent(long keyHash, long below) {
         return !pipeline.keys
-                .find(keyHash, 0, wants -> wants != 0, 1, instance -> instance.offset < below)
+                .find(keyHash, 0, wants -> wants != 0, 1, offset -> offset < below)
                 .isEmpty();
     }
 
@@ -185,7 +185,8 @@ public final class StraysView {
      */
     public boolean hasGuests(int partition, int partitions) {
         return pipeline.triggerIds.hasGuests(partition, partitions)
-                || pipeline.instances.all.values().stream()
+                || pipeline.instances.rows.counts.keys.mayHaveGuests(partition, partitions)
+                || pipeline.instances.resident.values().stream()
                         .anyMatch(instance ->
                                 !instance.phase.isEnded()
                                         && instance.keyHash != InputEvent.NO_KEY

@@ -2,6 +2,10 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.rows.RowKey;
+import io.hadron.core.rows.RowTable;
+import io.hadron.core.rows.Rows;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -22,6 +26,10 @@ public final class TriggerIds {
     private static final int SEGMENT_BYTES = 64;
 
     private final Deque<Segment> segments = new ArrayDeque<>();
+
+    /** The segments that no longer change, so that snapshots need not repeat them. */
+    private final RowTable rows;
+
     private long count;
     private long evictedMs;
 
@@ -30,6 +38,9 @@ public final class TriggerIds {
         long lastMs;
         long[] ids = new long[4];
         int size;
+
+        /** The number of the segment's row; 0 = it has none. */
+        long row;
 
         /**
          * The partitioning hash of the first key, and the greatest divisor of its distances to all
@@ -84,7 +95,9 @@ public final class TriggerIds {
         }
     }
 
-    TriggerIds() {}
+    TriggerIds(Rows rows) {
+        this.rows = rows.table();
+    }
 
     /**
      * Remembers a trigger, and returns false if it is known. The key counts too, so a producer that
@@ -105,6 +118,7 @@ public final class TriggerIds {
         if (trigger.keyHash() != InputEvent.NO_KEY) {
             last.noteKey(trigger.keyHash());
         }
+        unshelve(last);
         last.insert(trigger.id() ^ trigger.keyCheck());
         last.lastMs = atMs;
         count++;
@@ -114,6 +128,7 @@ public final class TriggerIds {
     /** See {@link PipelineEntry.IdsForgotten}. */
     void forgetOldest(boolean early) {
         Segment oldest = segments.remove();
+        unshelve(oldest);
         count -= oldest.size;
         evictedMs = early ? oldest.lastMs : evictedMs;
     }
@@ -162,6 +177,59 @@ public final class TriggerIds {
     void read(ByteReader in) {
         evictedMs = in.readNumber();
         Lists.each(in, () -> readSegment(in));
+    }
+
+    void shelve() {
+        for (Segment segment : segments) {
+            if (segment.row == 0 && !segment.equals(segments.getLast())) {
+                ByteWriter out = new ByteWriter();
+                segment.write(out);
+                segment.row = rows.end().offset() + 1;
+                rows.insert(RowKey.of(segment.row), out.toBytes());
+            }
+        }
+    }
+
+    void unshelve() {
+        rows.drop();
+        segments.forEach(segment -> segment.row = 0);
+    }
+
+    private void unshelve(Segment segment) {
+        if (segment.row != 0) {
+            rows.delete(RowKey.of(segment.row));
+            segment.row = 0;
+        }
+    }
+
+    void writeWithRows(ByteWriter out) {
+        out.writeNumber(evictedMs);
+        rows.write(out);
+        Lists.write(
+                out,
+                segments,
+                segment -> {
+                    out.writeNumber(segment.row);
+                    if (segment.row == 0) {
+                        segment.write(out);
+                    }
+                });
+    }
+
+    void readWithRows(ByteReader in) {
+        evictedMs = in.readNumber();
+        rows.read(in);
+        Lists.each(
+                in,
+                () -> {
+                    long row = in.readNumber();
+                    readSegment(
+                            row == 0
+                                    ? in
+                                    : new ByteReader(
+                                            ByteBuffer.wrap(rows.require(RowKey.of(row)))));
+                    segments.getLast().row = row;
+                });
     }
 
     void readSegment(ByteReader in) {
@@ -226,6 +294,7 @@ public final class TriggerIds {
 
     void keep(Kept kept) {
         List<Segment> left = segments.stream().skip(kept.from).limit(kept.count).toList();
+        segments.stream().filter(segment -> !left.contains(segment)).forEach(this::unshelve);
         segments.clear();
         segments.addAll(left);
         count = left.stream().mapToLong(segment -> segment.size).sum();

@@ -6,6 +6,9 @@ import java.util.List;
 /** Decides the entries for awaited events, and for the time limits of waits. */
 record WaitIntake(
         PipelineState state, OpenRecord record, MachineClock clock, EventDelivery events) {
+    /** Lists of this size count as one further instance that a step brings into the heap. */
+    private static final int LIST_BYTES_PER_INSTANCE = 1 << 10;
+
     /**
      * Logs the distance to the wall clock when it has changed, since waits compute their limits
      * from it.
@@ -22,12 +25,23 @@ record WaitIntake(
     }
 
     boolean canAdmit() {
-        return state.workflows && state.pipelines.values().stream().anyMatch(Pipeline::canAdmit);
+        if (state.workflows || state.usesRows) {
+            for (Pipeline pipeline : state.pipelines.values()) {
+                if (admits(pipeline)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean admits(Pipeline pipeline) {
+        return pipeline.canAdmit() && !state.shelving.awaitsOutputs(pipeline);
     }
 
     void admit() {
         for (Pipeline pipeline : state.pipelines.values()) {
-            if (pipeline.canAdmit()) {
+            if (admits(pipeline)) {
                 record.decide(new PipelineEntry.Admitted(pipeline.id, clock.nowMs()));
             }
         }
@@ -95,7 +109,8 @@ record WaitIntake(
         for (int left = input.most();
                 left > 0 && waits.isDue(input.dueMs(), input.below());
                 left--) {
-            Instance next = pipeline.resting.timers.first();
+            Instance next = pipeline.instances.require(pipeline.resting.nextTimer().offset());
+            left -= state.usesRows ? next.flow().listBytes / LIST_BYTES_PER_INSTANCE : 0;
             if (!events.cancelIfDue(pipeline, next)) {
                 record.decide(
                         new PipelineEntry.TimedOut(

@@ -52,35 +52,38 @@ final class Waits {
         }
     }
 
-    /** Returns the instances that take an event, oldest first. */
-    List<Instance> receivers(Received entry, int most) {
+    /** Returns the offsets of the instances that take an event, oldest first. */
+    List<Long> receivers(Received entry, int most) {
         return receivers(entry, most, mailbox -> mailbox.takes(entry.event()));
     }
 
-    List<Instance> receivers(EventEntry.Forwarded entry, int most) {
+    List<Long> receivers(EventEntry.Forwarded entry, int most) {
         return receivers(
                 entry.received(),
                 most,
                 mailbox -> mailbox.takes(entry.received().event(), entry.source()));
     }
 
-    private List<Instance> receivers(Received entry, int most, Predicate<Mailbox> isNew) {
+    private List<Long> receivers(Received entry, int most, Predicate<Mailbox> isNew) {
         InputEvent event = entry.event();
         int waits = waitsFor(entry.type());
         Predicate<Instance> taking = instance -> takes(instance, entry, isNew);
-        List<Instance> open =
+        List<Long> open =
                 pipeline.keys.find(
                         event.keyHash(),
                         event.keyCheck(),
                         wants -> (wants & waits) != 0,
                         most,
-                        taking);
+                        offset ->
+                                offset < entry.below()
+                                        && taking.test(pipeline.instances.require(offset)));
         // A dead letter collects its events for a redrive.
         return !open.isEmpty() || !pipeline.safeguarded
                 ? open
                 : pipeline.instances.letters(event.keyHash(), event.keyCheck()).stream()
                         .filter(taking)
                         .limit(most)
+                        .map(letter -> letter.offset)
                         .toList();
     }
 
@@ -151,13 +154,12 @@ final class Waits {
                         : ", delayed until " + Instant.ofEpochMilli(event.dueMs()));
     }
 
-    private void post(
-            Received entry, int source, List<Instance> receivers, Consumer<Mailbox> marking) {
+    private void post(Received entry, int source, List<Long> receivers, Consumer<Mailbox> marking) {
         InputEvent event = entry.event();
         Blob blob = payloads.next(event.size());
         Note note = Note.of(entry.atMs(), Note.Kind.RECEIVED, "", describe(entry, source));
-        for (Instance instance : receivers) {
-            pipeline.resting.open(instance);
+        for (long offset : receivers) {
+            Instance instance = pipeline.instance(offset);
             Mailbox mailbox = instance.flow().openMailbox();
             marking.accept(mailbox);
             pipeline.instances.historyBytes += instance.phase.isEnded() ? blob.historyBytes() : 0;
@@ -175,7 +177,7 @@ final class Waits {
 
     void identified(PipelineEntry.Identified entry) {
         for (PipelineEntry.EventId event : entry.ids()) {
-            if (pipeline.instances.all.containsKey(event.offset())) {
+            if (pipeline.instances.has(event.offset())) {
                 pipeline.instance(event.offset()).flow().openMailbox().remember(event.id());
                 pipeline.resting.close();
             }

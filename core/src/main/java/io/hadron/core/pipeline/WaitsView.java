@@ -31,18 +31,21 @@ public final class WaitsView {
 
     /** Returns the next wall time at which a wait ends, or {@link Long#MAX_VALUE}. */
     public long nextEndMs() {
-        return pipeline.resting.timers.isEmpty()
-                ? Flow.NEVER
-                : pipeline.resting.timers.first().flow().wakeMs;
+        return pipeline.resting.nextTimer().first();
     }
 
     /** Tells whether {@link PipelineInput.EndWaits} would end a wait. */
     public boolean isDue(long wallMs, long below) {
-        return nextEndMs() <= wallMs && pipeline.resting.timers.first().offset < below;
+        return nextEndMs() <= wallMs && pipeline.resting.nextTimer().offset() < below;
     }
 
     /** Tells whether events must wait for the last {@link PipelineInput.Identify}. */
     public boolean lacksIds() {
         return pipeline.waits.lacksIds;
+    }
+
+    /** Estimates the heap for the duplicates that the scout has marked. */
+    public long markBytes() {
+        return PipelineHeap.RANGE_BYTES * pipeline.input.duplicates.size();
     }
 }

@@ -164,4 +164,10 @@ public sealed interface ReplicationInput {
 
     /** Storage or an operator stops the group. This is final for this machine. */
     record Stop(StopReason reason) implements ReplicationInput {}
+
+    /**
+     * The controller knows that the leader of a term has committed its own entries up to this end.
+     * A replica without the last of them ignores it.
+     */
+    record CommitRecorded(long term, long end) implements ReplicationInput {}
 }

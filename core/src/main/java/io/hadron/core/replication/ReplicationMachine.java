@@ -142,6 +142,7 @@ public final class ReplicationMachine {
             case Persisted i -> persisted(i.endOffset());
             case MarkPersisted i -> markPersisted(i.term());
             case Truncated i -> cutPersisted(i.newEnd());
+            case ReplicationInput.CommitRecorded i -> commitRecorded(i.term(), i.end());
             case Trimmed i -> log.trimmed(i.lowMark());
             case ReplicationTick _ -> {
                 if (role() instanceof ActiveRole active) {
@@ -151,6 +152,16 @@ public final class ReplicationMachine {
             case EstablishedAccepted i -> roles.accepted(i.term());
             case EstablishedRefused i -> roles.refused(i);
             case Stop i -> roles.stop(i.reason());
+        }
+    }
+
+    /** Logs with the same term at an offset are equal up to it. */
+    private void commitRecorded(long term, long end) {
+        if (!isLeader()
+                && end > log.committedEnd()
+                && end <= log.durableEnd()
+                && log.termBefore(end) == term) {
+            log.commit(end);
         }
     }
 

@@ -101,6 +101,10 @@ public enum DurableState {
             "open instances, with their done stages and keys",
             "document Pipeline, key c",
             List.of(kept(), kept(), kept(), kept(), kept())),
+    RESTING_INSTANCES(
+            "resting instances on disk",
+            "key A, key B",
+            List.of(kept(), kept(), kept(), kept(), kept())),
     OUTPUTS(
             "the outputs of done stages",
             "key c",

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * A rig for workflows. Each look at an instance also compares the leader with a replay and a
  * snapshot.
  */
-final class FlowRig extends Rig {
+class FlowRig extends Rig {
     static final long WAIT_MS = 60_000;
     static final String[] ORDER = {
         "fraud out=suspect?",

@@ -96,6 +96,7 @@ class PipelineFormatTest {
                                                 && kind != PipelineEntry.OfWorkflow.class
                                                 && kind != PipelineEntry.OutcomeEntry.class
                                                 && kind != PipelineEntry.OfEvents.class
+                                                && kind != PipelineEntry.OfRows.class
                                                 && kind != PipelineEntry.OfCopies.class
                                                 && kind != PipelineEntry.KeysChosen.class
                                                 && kind != PipelineEntry.Unmatched.class)

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ class PipelineProgressTest {
         rig.failOver();
         rig.seal();
         byte[] snapshot = Rig.snapshot(rig.machine);
-        PipelineState state = SnapshotReader.decode(ByteBuffer.wrap(snapshot), _ -> {});
+        PipelineState state =
+                SnapshotReader.decode(ByteBuffer.wrap(snapshot), Rows.none(), _ -> {});
         PipelineView view = new PipelinesView(state, new Crews(state)).pipeline(Rig.ID);
 
         assertThat(snapshot).startsWith(3).endsWith(3, 0, 50, 10, 60, 20, 70);

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,8 @@ class RandomCopyTest {
     void aCopyAlwaysHasTheLastWholeRoundAndCanEndItsInstances() {
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try {
-                new Link(seed).run();
+                new Link(seed, false).run();
+                new Link(seed, true).run();
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("repeat with -Dhadron.copy.seed=" + seed, e);
             }
@@ -31,10 +33,13 @@ class RandomCopyTest {
         private String installed;
         private String frozen;
 
-        Link(long seed) {
+        Link(long seed, boolean rows) {
             play = new RandomPlay(seed);
             random = new Random(seed);
-            standby = new Standby(play.rig);
+            if (rows) {
+                play.rig = new RowRig(RowRig.NO_HEAP, "s0");
+            }
+            standby = rows ? new Standby(play.rig, RowRig.begun("other")) : new Standby(play.rig);
         }
 
         void run() {
@@ -48,10 +53,22 @@ class RandomCopyTest {
             standby.merge(Integer.MAX_VALUE);
             assertThat(Standby.sight(standby.rig)).isEqualTo(installed);
             standby.promote();
-            play.goOnWith(standby.rig);
+            if (standby.rig instanceof RowRig rows) {
+                assertThat(rows.flat())
+                        .as("the same state as without rows")
+                        .isEqualTo(Rig.snapshot(rows.replay(PipelineMachine.create(), 0)));
+            } else {
+                play.goOnWith(standby.rig);
+            }
         }
 
         private void step() {
+            for (Rig side : List.of(play.rig, standby.rig)) {
+                if (side instanceof RowRig rows && random.nextBoolean()) {
+                    rows.step(new PipelineInput.BeginRows());
+                    rows.advance();
+                }
+            }
             if (random.nextInt(40) == 0) {
                 failOver();
             }
@@ -81,6 +98,11 @@ class RandomCopyTest {
 
         private void failOver() {
             FlowRig rig = standby.rig;
+            if (rig instanceof RowRig) {
+                rig.failOver();
+                check();
+                return;
+            }
             rig.seal();
             byte[] snapshot = Rig.snapshot(rig.machine);
             PipelineMachine restored = PipelineMachine.restore(ByteBuffer.wrap(snapshot), _ -> {});

@@ -60,7 +60,7 @@ final class RandomPlay {
     private final Set<Long> waived = new HashSet<>();
 
     /** Few instances and rare cancels let a play get deep into its graph. */
-    private final int mostOpen;
+    int mostOpen;
 
     private final int cancelOdds;
     private int replayed;
@@ -460,12 +460,11 @@ final class RandomPlay {
     }
 
     private Pipeline stored() {
-        return SnapshotReader.decode(ByteBuffer.wrap(Rig.snapshot(rig.machine)), _ -> {})
-                .require(ID);
+        return restore(Rig.snapshot(rig.machine)).view().pipeline(ID).pipeline;
     }
 
     private static List<StageRun> tasks(Pipeline pipeline) {
-        return pipeline.instances.all.values().stream()
+        return pipeline.instances.resident.values().stream()
                 .flatMap(instance -> PackedInstance.readable(instance).tasks().stream())
                 .toList();
     }

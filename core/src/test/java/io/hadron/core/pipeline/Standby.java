@@ -2,6 +2,7 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +10,9 @@ import java.util.Optional;
 
 /** A following pipeline with its own log and revision, and the link that fills it. */
 final class Standby {
-    final FlowRig rig = new FlowRig("other");
+    final FlowRig rig;
     int pageBytes = CopyPage.BODY_BYTES;
+    Runnable afterPiece = () -> {};
     long bytes;
 
     private final Rig source;
@@ -20,6 +22,11 @@ final class Standby {
     private StateImport pages;
 
     Standby(Rig source) {
+        this(source, new FlowRig("other"));
+    }
+
+    Standby(Rig source, FlowRig rig) {
+        this.rig = rig;
         this.source = source;
         rig.step(new PipelineInput.Safeguard());
         rig.step(new PipelineInput.Follow(Rig.ID));
@@ -59,6 +66,12 @@ final class Standby {
         if (page.hasRemaining()) {
             assertThat(pages.take(CopyPage.decode(page), _ -> true)).isNull();
             rig.seal();
+            afterPiece.run();
+            while (pages.isBusy()) {
+                assertThat(pages.goOn()).isNull();
+                rig.seal();
+                afterPiece.run();
+            }
         }
         return draft.hasMore();
     }
@@ -99,7 +112,13 @@ final class Standby {
         of.seal();
         PipelineView view = of.view();
         Pipeline stored =
-                SnapshotReader.decode(ByteBuffer.wrap(Rig.snapshot(of.machine)), _ -> {})
+                SnapshotReader.decode(
+                                ByteBuffer.wrap(
+                                        of instanceof RowRig rows
+                                                ? rows.flat()
+                                                : Rig.snapshot(of.machine)),
+                                Rows.none(),
+                                _ -> {})
                         .require(Rig.ID);
         List<Object> all =
                 new ArrayList<>(
@@ -115,7 +134,7 @@ final class Standby {
                                 CopyItem.encode(stored.strays::write).hashCode()));
         view.instances(0, false)
                 .forEach(each -> {
-                    Instance instance = stored.instances.all.get(each.offset());
+                    Instance instance = stored.instances.get(each.offset());
                     all.addAll(
                             List.of(
                                     "\n",

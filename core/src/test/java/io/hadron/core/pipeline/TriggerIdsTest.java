@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class TriggerIdsTest {
-    private final TriggerIds ids = new TriggerIds();
+    private final TriggerIds ids = new TriggerIds(Rows.none());
 
     private static boolean add(TriggerIds to, long key, long id, long atMs) {
         return to.add(new InputEvent(0, 1, 0, 0, false, 0, key, id), atMs, 3_200);
@@ -47,7 +48,7 @@ class TriggerIdsTest {
         assertThat(Arrays.stream(all).allMatch(id -> add(ids, 0, id, 0))).isTrue();
         ByteWriter out = new ByteWriter();
         ids.write(out);
-        TriggerIds read = new TriggerIds();
+        TriggerIds read = new TriggerIds(Rows.none());
         read.read(new ByteReader(ByteBuffer.wrap(out.toBytes())));
         assertThat(out.size()).isLessThan(8 * all.length);
         assertThat(Arrays.stream(all).noneMatch(id -> add(read, 0, id, 0))).isTrue();

@@ -1,7 +1,7 @@
 import { bytes } from '../../kit/format.js';
 
 /**
- * @typedef {{partition: number, leader: string, term: number, serving: boolean, lowMark: number,
+ * @typedef {{partition: number, leader: string, term: number, serving: boolean, dormant: boolean, lowMark: number,
  *   committedEnd: number, sizeBytes: number, compactedTo?: number, tombstonesRemovedTo?: number}} Partition
  * @typedef {{type?: string, partitions: number, replicas: number, mirror?: {link?: string, stream?: string},
  *   retention?: {time?: string, size?: string, compact?: boolean}}} Spec

@@ -26,13 +26,21 @@ import { badgesOf, sizeOf, whyReadOnly } from './facts.js';
  * @import { DescribedStream, Partition } from './facts.js'
  */
 
+/** @param {Partition} row */
+function stateOf(row) {
+  if (!row.serving) {
+    return 'Not serving';
+  }
+  return row.dormant ? 'Dormant' : 'Serving';
+}
+
 /** @type {import('../../kit/table.js').Column<Partition>[]} */
 const PARTITION_COLUMNS = [
   { title: 'Partition', width: 100, sort: (row) => row.partition, cell: (row) => row.partition },
   {
     title: 'State',
     cell: (row) => html`
-      <${State} tone=${row.serving ? 'good' : 'bad'}>${row.serving ? 'Serving' : 'Not serving'}<//>`,
+      <${State} tone=${row.serving ? 'good' : 'bad'}>${stateOf(row)}<//>`,
   },
   {
     title: 'Leader',

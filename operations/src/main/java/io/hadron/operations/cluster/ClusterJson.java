@@ -18,6 +18,7 @@ public final class ClusterJson {
             List.of(
                     "healAfter",
                     "maintenanceUntil",
+                    "dormantGroups",
                     "detached",
                     "healState",
                     "healBegun",
@@ -39,6 +40,7 @@ public final class ClusterJson {
         ObjectNode groups = node.putObject("groups");
         groups.put("total", status.groups().total())
                 .put("leaderless", status.groups().leaderless())
+                .put("dormant", status.dormantGroups())
                 .put("underReplicated", status.groups().underReplicated())
                 .put("unavailable", status.groups().unavailable());
         ArrayNode troubles = groups.putArray("troubles");

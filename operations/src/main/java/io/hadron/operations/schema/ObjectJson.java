@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Schema objects as JSON with stable field names. */
@@ -85,7 +86,7 @@ public final class ObjectJson {
         }
     }
 
-    static ObjectNode status(ObjectDescription description) {
+    static ObjectNode status(ObjectDescription description, Set<Integer> dormant) {
         ObjectNode status = Json.object();
         ArrayNode partitions = status.putArray("partitions");
         for (ObjectDescription.PartitionStatus partition : description.partitions()) {
@@ -98,7 +99,8 @@ public final class ObjectJson {
                             .put("serving", partition.serving())
                             .put("lowMark", partition.lowMark())
                             .put("committedEnd", partition.committedEnd())
-                            .put("sizeBytes", partition.sizeBytes());
+                            .put("sizeBytes", partition.sizeBytes())
+                            .put("dormant", dormant.contains(partition.index()));
             ObjectDescription.Compaction compaction = partition.compaction();
             if (compaction != null) {
                 row.put("compactedTo", compaction.compactedTo())

@@ -18,6 +18,7 @@ import io.hadron.operations.pipeline.PipelineJson;
 import io.hadron.operations.work.Documents;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /** Finds objects. They have two forms: that of {@link ObjectJson}, and {@link #documents}. */
@@ -91,7 +92,11 @@ public final class ObjectOperations {
                     .ownedObjects()
                     .forEach(part -> owned.add(part.toString()));
         } else if (!node.has("status")) {
-            node.set("status", ObjectJson.status(description));
+            Set<Integer> dormant =
+                    description.partitions().isEmpty()
+                            ? Set.of()
+                            : Set.copyOf(call.admin().dormantPartitions(ref));
+            node.set("status", ObjectJson.status(description, dormant));
         }
         return node;
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import io.hadron.core.cluster.AccessCommand;
+import io.hadron.core.cluster.DormancyCommand;
 import io.hadron.core.cluster.HealCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.AllocateProducerIds;
@@ -96,6 +97,8 @@ public final class CommandCodec {
             case MetadataCommand.ConfigureKafkaGroup(var changes) ->
                     out.setConfigureKafkaGroup(ValueCodec.encode(changes));
             case MirrorCommand.Report report -> out.setMirrorReport(MirrorCodec.encode(report));
+            case DormancyCommand.MarkDormant mark -> out.setMarkDormant(DormancyCodec.encode(mark));
+            case DormancyCommand.Wake wake -> out.setWake(DormancyCodec.encode(wake));
             case HealCommand heal -> out.setHeal(HealingCodec.encode(heal));
             case MetadataCommand.PauseSchedule pause ->
                     out.setPauseSchedule(ScheduleCodec.encode(pause));
@@ -161,6 +164,8 @@ public final class CommandCodec {
                     new MetadataCommand.ConfigureKafkaGroup(
                             ValueCodec.decode(command.getConfigureKafkaGroup()));
             case MIRROR_REPORT -> MirrorCodec.decode(command.getMirrorReport());
+            case MARK_DORMANT -> DormancyCodec.decode(command.getMarkDormant());
+            case WAKE -> DormancyCodec.decode(command.getWake());
             case HEAL -> HealingCodec.decode(command.getHeal());
             case PAUSE_SCHEDULE -> ScheduleCodec.decode(command.getPauseSchedule());
             case PROMOTE -> MirrorCodec.decode(command.getPromote());

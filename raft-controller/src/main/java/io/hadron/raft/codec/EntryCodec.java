@@ -171,8 +171,11 @@ public final class EntryCodec {
     }
 
     private static CrcControlGroup encode(ControlGroup group) {
-        return CrcControlGroup.newBuilder()
-                .setId(group.id().value())
+        CrcControlGroup.Builder out = CrcControlGroup.newBuilder();
+        if (group.dormant() != null) {
+            out.setDormant(DormancyCodec.encode(group.dormant()));
+        }
+        return out.setId(group.id().value())
                 .setKind(
                         switch (group.kind()) {
                             case SPC -> CrcControlGroupKind.CRC_SPC;
@@ -224,7 +227,8 @@ public final class EntryCodec {
                 group.getLossesList().stream()
                         .map(loss ->
                                 new LogLoss(loss.getNumber(), loss.getTerm(), loss.getTimeMs()))
-                        .toList());
+                        .toList(),
+                group.hasDormant() ? DormancyCodec.decode(group.getDormant()) : null);
     }
 
     private static CrcTombstone encode(Tombstone tombstone) {

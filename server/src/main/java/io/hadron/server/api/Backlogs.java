@@ -1,8 +1,8 @@
 package io.hadron.server.api;
 
 import io.hadron.control.consumer.ConsumerController;
-import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.node.Partitions;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.Backlog;
 import io.hadron.core.cluster.planner.Consequences;
@@ -50,7 +50,7 @@ record Backlogs(
             for (ControlGroup group :
                     metadata.get().controlGroupsOf(ControlGroupKind.SPC, new ObjectId(stream))) {
                 ConsumerController consumers = partitions.consumersOf(group.id().value());
-                if (consumers != null && group.leader().equals(self)) {
+                if (consumers != null && Dormancy.contact(metadata.get(), group).equals(self)) {
                     questions.add(
                             ShardCalls.ask(
                                     consumers.partition().shard(),
@@ -74,12 +74,7 @@ record Backlogs(
     List<GroupPartition> figures(SchemaObject.GroupInfo group, int index)
             throws RequestFailure, InterruptedException {
         GroupRound<GroupPartition> round =
-                new GroupRound.Rounds(self, metadata, partitions)
-                        .onEach(
-                                group,
-                                index,
-                                (consumers, reply) ->
-                                        GroupOperations.figures(consumers, group, reply));
+                new GroupRound.Rounds(self, metadata, partitions).figures(group, index);
         // Keys are contents of records, which need another right.
         return round.answers().values().stream()
                 .map(it -> it.toBuilder().clearBlockedKeys().clearDeadLetterProblem().build())

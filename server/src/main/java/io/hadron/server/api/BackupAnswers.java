@@ -6,6 +6,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.CommitGate;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.backup.Survey;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
@@ -83,6 +84,9 @@ record BackupAnswers(PartitionLookup lookup, FreshMetadata fresh, ClusterAnswers
                                         || !view.access().tokens().isEmpty())
                         .setMetadata(cluster.metadata(view, named.build(), _ -> false));
         List<ObjectId> ids = streams.stream().map(SchemaObject::id).toList();
+        if (!request.getForCheck()) {
+            wakeVacant(view, ids);
+        }
         for (ControlGroup group : Survey.groups(view, ids)) {
             response.addTerms(term(view, group, request.getForCheck()));
         }
@@ -131,11 +135,23 @@ record BackupAnswers(PartitionLookup lookup, FreshMetadata fresh, ClusterAnswers
         return streams;
     }
 
+    /** A cut needs leaders. The command repeats its survey until they serve. */
+    private void wakeVacant(MetadataView view, List<ObjectId> streams) {
+        for (ControlGroup group : Survey.groups(view, streams)) {
+            if (Dormancy.isVacant(view, group)) {
+                var _ = lookup.partitions().partition(group.id().value());
+            }
+        }
+    }
+
     private static SurveyedTerm term(MetadataView view, ControlGroup group, boolean forCheck)
             throws RequestFailure {
         QualifiedName stream = Objects.requireNonNull(view.stream(group.stream())).name();
-        var leader = view.node(group.leader());
-        if (!forCheck && (!group.isEstablished() || leader == null || !leader.isUp())) {
+
+        if (!forCheck
+                && (!group.isEstablished()
+                        || !view.isUp(group.leader())
+                        || Dormancy.isVacant(view, group))) {
             throw new RequestFailure(
                     ErrorCode.UNAVAILABLE, stream + "/" + group.partition() + " has no leader now");
         }

@@ -6,14 +6,14 @@ import io.hadron.control.consumer.Explanations;
 import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.consumer.GroupSeek;
 import io.hadron.control.consumer.ProgressInstaller;
+import io.hadron.control.node.KnownLeaders;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.GroupInfo;
@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -141,6 +142,7 @@ final class GroupAnswers {
     }
 
     DelayedResponse delayed(DelayedRequest request) throws RequestFailure, InterruptedException {
+        new PartitionLookup(partitions, metadata).wakeAhead(request.getGroup());
         Part part = part(request.getGroup(), request.getConsumerGroup());
         return part.ask(reply -> part.delayed().list(Math.max(0, request.getOffset()), reply));
     }
@@ -263,10 +265,14 @@ final class GroupAnswers {
             int onlyPartition,
             BiConsumer<ConsumerController, Reply<Boolean>> action)
             throws RequestFailure, InterruptedException {
-        GroupRound<Boolean> done = rounds.onEach(group, onlyPartition, action);
+        AtomicBoolean begun = new AtomicBoolean();
+        GroupRound<Boolean> done =
+                rounds.onEach(group, onlyPartition, (consumers, reply) -> { begun.set(true); action.accept(consumers, reply); });
         for (Failure failure : done.failures().values()) {
             ErrorCode code = ErrorCode.of(failure.getCode());
-            if (code == null || !code.retryable()) {
+            // Clients repeat a refused seek, but give up on an unanswered one.
+            boolean refused = onlyPartition >= 0 && !begun.get() && code != ErrorCode.TIMEOUT;
+            if (code == null || !code.retryable() || refused) {
                 throw new RequestFailure(failure);
             }
         }
@@ -275,11 +281,7 @@ final class GroupAnswers {
 
     private io.hadron.proto.wire.GroupInfo info(GroupInfo group, Map<Integer, Failure> without)
             throws RequestFailure, InterruptedException {
-        GroupRound<GroupPartition> figures =
-                rounds.onEach(
-                        group,
-                        -1,
-                        (consumers, reply) -> GroupOperations.figures(consumers, group, reply));
+        GroupRound<GroupPartition> figures = rounds.figures(group, -1);
         return GroupWire.info(
                 group, metadata.get().stream(group.streamId()), figures.without(without));
     }
@@ -314,13 +316,13 @@ final class GroupAnswers {
                     ErrorCode.UNKNOWN_PARTITION,
                     "this node has no partition with control group " + group);
         }
-        ControlGroup known = metadata.get().controlGroup(new ControlGroupId(group));
-        if (known != null && !known.leader().equals(self)) {
+        LeaderHints.Leader known = new KnownLeaders(metadata).leaderOf(group);
+        if (known != null && !known.node().equals(self.toString())) {
             throw new RequestFailure(
                     Failures.builder(
                                     ErrorCode.NOT_LEADER,
-                                    partition.place() + " is led by node " + known.leader())
-                            .setLeader(known.leader().toString())
+                                    partition.place() + " is led by node " + known.node())
+                            .setLeader(known.node())
                             .setKnownTerm(known.term())
                             .build());
         }

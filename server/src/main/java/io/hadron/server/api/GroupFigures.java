@@ -1,5 +1,6 @@
 package io.hadron.server.api;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.SchemaObject.GroupInfo;
@@ -52,7 +53,9 @@ public record GroupFigures(ApiConnection connection) {
         Handlers node = connection.api.handlers;
         ControlGroup partition =
                 node.metadata.get().controlGroup(ControlGroupKind.SPC, group.streamId(), index);
-        return partition != null && partition.leader().equals(node.groups.backlogs().self());
+        return partition != null
+                && Dormancy.contact(node.metadata.get(), partition)
+                        .equals(node.groups.backlogs().self());
     }
 
     /** Returns null unless this node serves the group on the partition. */

@@ -1,10 +1,12 @@
 package io.hadron.server.api;
 
 import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.node.KnownLeaders;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -12,10 +14,12 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.GroupPartition;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -44,11 +48,36 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
         <T> GroupRound<T> onEach(
                 GroupInfo group, int onlyPartition, BiConsumer<ConsumerController, Reply<T>> action)
                 throws RequestFailure, InterruptedException {
+            if (onlyPartition >= 0) {
+                new PartitionLookup(partitions, metadata).wakeAhead(group.streamId(), onlyPartition);
+            }
+            return round(group, onlyPartition, controller -> ask(controller, true, action));
+        }
+
+        /** Collects the group's figures. Dormant partitions answer without waking. */
+        GroupRound<GroupPartition> figures(GroupInfo group, int onlyPartition)
+                throws RequestFailure, InterruptedException {
+            return round(
+                    group,
+                    onlyPartition,
+                    controller ->
+                            ask(
+                                    controller,
+                                    false,
+                                    (consumers, reply) ->
+                                            GroupOperations.figures(consumers, group, reply)));
+        }
+
+        private <T> GroupRound<T> round(
+                GroupInfo group,
+                int onlyPartition,
+                Function<ControlGroup, CompletableFuture<T>> asking)
+                throws RequestFailure, InterruptedException {
             Map<Integer, CompletableFuture<T>> questions = new TreeMap<>();
             for (ControlGroup controller :
                     metadata.get().controlGroupsOf(ControlGroupKind.SCC, group.streamId())) {
                 if (onlyPartition < 0 || controller.partition() == onlyPartition) {
-                    questions.put(controller.partition(), ask(controller, action));
+                    questions.put(controller.partition(), asking.apply(controller));
                 }
             }
             if (questions.isEmpty()) {
@@ -67,15 +96,20 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
         }
 
         private <T> CompletableFuture<T> ask(
-                ControlGroup controller, BiConsumer<ConsumerController, Reply<T>> action) {
-            ConsumerController consumers = partitions.consumers(controller.id().value());
-            if (!controller.leader().equals(self)) {
+                ControlGroup controller,
+                boolean changes,
+                BiConsumer<ConsumerController, Reply<T>> action) {
+            long id = controller.id().value();
+            ConsumerController consumers =
+                    changes || !controller.isEstablished()
+                            ? partitions.consumers(id)
+                            : partitions.peekConsumers(id);
+            NodeId leader = Dormancy.contact(metadata.get(), controller);
+            if (!leader.equals(self)) {
                 return CompletableFuture.failedFuture(
                         new RequestFailure(
                                 new KnownLeaders(metadata)
-                                        .notLeader(
-                                                controller.id().value(),
-                                                "node " + controller.leader() + " leads it")));
+                                        .notLeader(id, "node " + leader + " leads it")));
             }
             if (consumers == null) {
                 return CompletableFuture.failedFuture(
@@ -86,7 +120,7 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
             return ShardCalls.ask(
                     consumers.partition().shard(),
                     reply -> {
-                        if (consumers.isLeading()) {
+                        if (consumers.isLeading() || (!changes && consumers.standsIn())) {
                             action.accept(consumers, reply);
                         } else {
                             reply.fail(

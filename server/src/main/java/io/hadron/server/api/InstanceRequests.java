@@ -32,7 +32,7 @@ record InstanceRequests(PipelineRequests pipelines, PartitionLookup lookup, Batc
                 Reply.of(
                         figures -> call.reply().answer(call.shown().of(figures, at.getGroup())),
                         call.reply()::fail);
-        pipelines.ask(at, reply, operations -> operations.figures(at, reply));
+        pipelines.figures(at, reply);
     }
 
     void instances(Call<InstancesRequest, InstancesResponse> call) throws RequestFailure {
@@ -49,6 +49,7 @@ record InstanceRequests(PipelineRequests pipelines, PartitionLookup lookup, Batc
         PipelineOrderRequest request = call.request();
         checkLevel(request.getOrder());
         checkRecords(request);
+        var _ = lookup.partition(request.getAt().getGroup()); // an order wakes the partition
         Reply<PipelineOrderResponse> reply = call.reply();
         String who = operator(call.caller()) + " at " + call.caller().host();
         pipelines.ask(

@@ -135,8 +135,11 @@ final class KafkaGroupNodes {
     }
 
     private CompletableFuture<KafkaLag> lag(KafkaLagQuestion question) {
-        StreamController partition = lookup.partitions().partition(question.getGroup());
-        if (partition == null || !partition.isServing()) {
+        StreamController partition = lookup.partitions().peek(question.getGroup());
+        if (partition == null || !partition.rest().isStandIn()) {
+            var _ = lookup.partitions().consult(question.getGroup());
+        }
+        if (partition == null || !(partition.isServing() || partition.rest().isStandIn())) {
             return CompletableFuture.completedFuture(
                     unknownLag("node " + node.self() + " does not serve the partition"));
         }
@@ -167,7 +170,7 @@ final class KafkaGroupNodes {
     }
 
     private static KafkaLag endBefore(StreamController partition, long term) {
-        if (!partition.isServing() || partition.log().term() < term) {
+        if (!partition.rest().hasFigures() || partition.log().term() < term) {
             return unknownLag(partition.place() + " is starting");
         }
         long end = partition.log().terms().endOf(term - 1, partition.log().committedEnd());

@@ -1,5 +1,6 @@
 package io.hadron.server.api;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -60,7 +61,7 @@ final class KafkaLagRound {
             position.setLag(
                     KafkaGroupNodes.unknownLag("the partition was just created or deleted"));
         } else {
-            byLeader.computeIfAbsent(partition.leader(), _ -> new ArrayList<>())
+            byLeader.computeIfAbsent(Dormancy.contact(view, partition), _ -> new ArrayList<>())
                     .add(
                             new Question(
                                     KafkaLagQuestion.newBuilder()
@@ -80,7 +81,8 @@ final class KafkaLagRound {
                                 .setBeforeTerm(term)
                                 .build(),
                         KafkaPosition.newBuilder());
-        byLeader.computeIfAbsent(partition.leader(), _ -> new ArrayList<>()).add(question);
+        byLeader.computeIfAbsent(Dormancy.contact(view, partition), _ -> new ArrayList<>())
+                .add(question);
         return question.position;
     }
 

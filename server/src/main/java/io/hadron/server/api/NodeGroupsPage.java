@@ -1,5 +1,6 @@
 package io.hadron.server.api;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.quorum.LostMajority;
 import io.hadron.core.cluster.quorum.OnlyCopies;
@@ -30,7 +31,11 @@ final class NodeGroupsPage {
         NodeId node = node(view, request.getNode());
         NavigableMap<Long, NodeGroup> all =
                 switch (request.getRole()) {
-                    case "leader" -> those(view, node, group -> group.leader().equals(node));
+                    case "leader" ->
+                            those(
+                                    view,
+                                    node,
+                                    group -> Dormancy.countedLeader(view, group).equals(node));
                     case "learner" -> those(view, node, group -> group.learners().contains(node));
                     case "stopped" -> {
                         Set<Long> ids = stopped.getOrDefault(node, Set.of());

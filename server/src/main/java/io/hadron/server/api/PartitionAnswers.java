@@ -3,6 +3,7 @@ package io.hadron.server.api;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.stream.IdState;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -36,9 +37,13 @@ final class PartitionAnswers {
             PartitionStatus.Builder status =
                     PartitionStatus.newBuilder()
                             .setIndex(group.partition())
-                            .setLeader(group.leader().toString())
+                            .setLeader(Dormancy.contact(view, group).toString())
+                            .setDormant(group.isDormant())
                             .setTerm(group.term());
-            StreamController partition = partitions.partition(group.id().value());
+            StreamController partition =
+                    group.isEstablished()
+                            ? partitions.peek(group.id().value())
+                            : partitions.partition(group.id().value());
             questions.add(
                     partition == null
                             ? CompletableFuture.completedFuture(status.build())
@@ -71,7 +76,7 @@ final class PartitionAnswers {
             status.setCompactedTo(partition.compaction().compactedTo())
                     .setTombstonesRemovedTo(partition.compaction().tombstonesRemovedTo());
         }
-        return status.setServing(majority && partition.isServing())
+        return status.setServing(majority && partition.rest().hasFigures())
                 .setLowMark(partition.log().lowMark())
                 .setCommittedEnd(partition.log().committedEnd())
                 .setSizeBytes(bounds.sizeBytes())

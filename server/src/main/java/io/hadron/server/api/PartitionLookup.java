@@ -8,18 +8,24 @@ import io.hadron.control.stream.MirrorWrites;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionController;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions of requests on this node. Any thread. */
 record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
+    private static final int WOKEN_AHEAD = 128;
+
     /**
      * Finds the partition of a control group.
      *
@@ -27,7 +33,39 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
      *     known
      */
     StreamController partition(long group) throws RequestFailure {
-        StreamController partition = partitions.partition(group);
+        return require(group, partitions.partition(group));
+    }
+
+    /** See {@link Partitions#consult}. */
+    StreamController consult(long group) throws RequestFailure {
+        return require(group, partitions.consult(group));
+    }
+
+    /**
+     * Wakes a vacant partition with the next ones of its stream. For requests that clients send to
+     * one partition after another: each would wait for its own term.
+     */
+    void wakeAhead(ObjectId stream, int index) {
+        MetadataView view = metadata.get();
+        for (int ahead = 0; ahead < WOKEN_AHEAD; ahead++) {
+            ControlGroup next = view.controlGroup(ControlGroupKind.SPC, stream, index + ahead);
+            if (next != null && Dormancy.isVacant(view, next)) {
+                var _ = partitions.partition(next.id().value());
+            } else if (next == null || ahead == 0) {
+                return;
+            }
+        }
+    }
+
+    void wakeAhead(long group) {
+        StreamController partition = partitions.peek(group);
+        if (partition != null) {
+            wakeAhead(partition.place().stream(), partition.place().index());
+        }
+    }
+
+    private StreamController require(long group, @Nullable StreamController partition)
+            throws RequestFailure {
         if (partition == null) {
 
             LeaderHints leaders = new KnownLeaders(metadata);

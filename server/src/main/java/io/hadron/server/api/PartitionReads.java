@@ -86,8 +86,9 @@ public final class PartitionReads {
         try {
             connection.checkpoint.require(
                     DataOperations.OFFSET.name(), question, Needs.partition(Right.VIEW, group));
-            StreamController partition = node.read.lookup().partition(group);
-            partition.shard().execute(() -> question.ask(partition, term, reply));
+            StreamController partition = node.read.lookup().consult(group);
+            // Sarama repeats a refused question once, without a pause, and then fails.
+            partition.rest().afterWake(() -> question.ask(partition, term, reply));
         } catch (RequestFailure e) {
             reply.fail(e.failure());
         }

@@ -21,6 +21,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.PipelineAt;
+import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.PipelineFindRequest;
 import io.hadron.proto.wire.PipelineFindResponse;
 import io.hadron.proto.wire.PipelineHead;
@@ -69,6 +70,7 @@ final class PipelineRequests {
                             + MAX_WINDOW
                             + " tasks");
         }
+        var _ = lookup.partition(header.getAt().getGroup()); // a worker keeps the partition awake
         Member member = new Member(controller(header.getAt()));
         feed.attach(member);
         StageOpenRequest named =
@@ -79,7 +81,7 @@ final class PipelineRequests {
     }
 
     private ConsumerController controller(PipelineAt at) throws RequestFailure {
-        StreamController partition = lookup.partition(at.getGroup());
+        StreamController partition = lookup.consult(at.getGroup());
         ConsumerController consumers = lookup.partitions().consumersOf(at.getGroup());
         if (consumers == null) {
             throw new RequestFailure(
@@ -249,6 +251,27 @@ final class PipelineRequests {
 
     private static boolean matches(String wanted, String found) {
         return wanted.isEmpty() || wanted.equals(found);
+    }
+
+    /** A dormant partition answers without waking. */
+    void figures(PipelineAt at, Reply<PipelineFigures> reply) throws RequestFailure {
+        ConsumerController consumers = lookup.partitions().consumersOf(at.getGroup());
+        if (consumers == null || !consumers.partition().rest().isStandIn()) {
+            ask(at, reply, operations -> operations.figures(at, reply));
+            return;
+        }
+        consumers
+                .partition()
+                .shard()
+                .execute(() -> {
+                    PipelineFigures figures =
+                            consumers.standsIn() ? consumers.dormantPipelines().figures(at) : null;
+                    if (figures == null) {
+                        reply.fail(starting(consumers.partition()));
+                    } else {
+                        reply.answer(figures);
+                    }
+                });
     }
 
     void ask(PipelineAt at, Reply<?> reply, Consumer<PipelineOperations> question)

@@ -4,6 +4,7 @@ import io.hadron.control.consumer.ProgressReader;
 import io.hadron.control.consumer.ProgressWire;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.core.model.ControlGroup;
@@ -105,7 +106,7 @@ record ProgressReads(PartitionLookup lookup, FreshMetadata fresh, KafkaGroupNode
                 .forEach(group ->
                         found.addPlacesBuilder()
                                 .setGroup(group.id().value())
-                                .setLeader(group.leader().toString())
+                                .setLeader(Dormancy.contact(view, group).toString())
                                 .setStream(shownId)
                                 .setPartition(group.partition()));
     }

@@ -29,7 +29,8 @@ record ReadRequests(PartitionLookup lookup) {
     }
 
     void offset(OffsetRequest header, Reply<OffsetResponse> reply) throws RequestFailure {
-        StreamController partition = lookup.partition(header.getGroup());
+        lookup.wakeAhead(header.getGroup());
+        StreamController partition = lookup.consult(header.getGroup());
         partition
                 .shard()
                 .execute(() -> {

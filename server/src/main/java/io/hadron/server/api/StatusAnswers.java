@@ -1,8 +1,10 @@
 package io.hadron.server.api;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerMember;
 import io.hadron.core.cluster.machine.LevelPlan;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -67,6 +69,7 @@ final class StatusAnswers {
                         .setFeatureLevel(view.featureLevel())
                         .setPossibleLevel(LevelPlan.of(view).to());
         Map<NodeId, Roles> roles = roles(view);
+        long dormant = view.controlGroups().stream().filter(ControlGroup::isDormant).count();
         for (NodeInfo info : view.nodes()) {
             int failed = node.cluster().failedCompactions(info.id());
             response.addNodes(
@@ -82,6 +85,10 @@ final class StatusAnswers {
                                             ? Map.of()
                                             : Map.of("failedCompactions", Integer.toString(failed)))
                             .putAllProperties(HealingStatus.of(node.cluster(), view, info))
+                            .putAllProperties(
+                                    dormant == 0
+                                            ? Map.of()
+                                            : Map.of("dormantGroups", Long.toString(dormant)))
                             .setReplicas(view.shareOf(info.id()).held())
                             .setStopped(stopped.getOrDefault(info.id(), Set.of()).size()));
         }
@@ -118,7 +125,7 @@ final class StatusAnswers {
         Map<NodeId, Roles> all = new HashMap<>();
         Function<NodeId, Roles> of = id -> all.computeIfAbsent(id, _ -> new Roles());
         for (ControlGroup group : view.controlGroups()) {
-            of.apply(group.leader()).leaders++;
+            of.apply(Dormancy.countedLeader(view, group)).leaders++;
             group.learners().forEach(id -> of.apply(id).learners++);
             for (NodeId id : group.establishedReplicas()) {
                 if (OnlyCopies.isLastLive(group, id, view::isUp)) {
@@ -193,6 +200,8 @@ final class StatusAnswers {
         int leaderless = 0;
         int underReplicated = 0;
         int unavailable = 0;
+        long usable = view.nodes().stream().filter(each -> each.isUp() && each.isUsable()).count();
+
         for (ControlGroup group : view.controlGroups()) {
             List<NodeId> missing =
                     group.replicas().stream()
@@ -204,11 +213,16 @@ final class StatusAnswers {
                                                     .contains(group.id().value()))
                             .toList();
             boolean noMajority = !hasMajority(view, group);
-            boolean noLeader = !isUp(view, group.leader()) || !group.isEstablished();
+            boolean noLeader =
+                    Dormancy.isVacant(view, group)
+                            ? noMajority
+                            : !isUp(view, group.leader()) || !group.isEstablished();
+
             unavailable += noMajority ? 1 : 0;
             leaderless += noLeader ? 1 : 0;
-            underReplicated += missing.isEmpty() ? 0 : 1;
-            if ((noLeader || !missing.isEmpty()) && counts.getTroublesCount() < MAX_TROUBLES) {
+            boolean lacks = !missing.isEmpty() || isGrowing(view, group, usable);
+            underReplicated += lacks ? 1 : 0;
+            if ((noLeader || lacks) && counts.getTroublesCount() < MAX_TROUBLES) {
                 String state =
                         noMajority ? "unavailable" : noLeader ? "leaderless" : "under-replicated";
                 counts.addTroubles(trouble(view, group, state, missing));
@@ -219,6 +233,14 @@ final class StatusAnswers {
                 .setUnderReplicated(underReplicated)
                 .setUnavailable(unavailable)
                 .build();
+    }
+
+    /** Returns true if the stream asks for more replicas, and there are nodes for them. */
+    private static boolean isGrowing(MetadataView view, ControlGroup group, long usableNodes) {
+        var stream = view.stream(group.stream());
+        return stream != null
+                && group.replicas().size() < Math.min(stream.spec().replicas(), usableNodes)
+                && !SystemStreams.contains(stream.name());
     }
 
     /** Only these replicas fall behind on a full disk. */
@@ -238,7 +260,7 @@ final class StatusAnswers {
                                         + "/"
                                         + group.partition())
                         .setState(state)
-                        .setLeader(group.leader().toString())
+                        .setLeader(Dormancy.contact(view, group).toString())
                         .setTerm(group.term());
         group.replicas().forEach(id -> trouble.addReplicas(id.toString()));
         missing.forEach(id -> trouble.addMissing(id.toString()));

@@ -1,5 +1,6 @@
 package io.hadron.server.cluster;
 
+import io.hadron.core.cluster.DormancyCommand;
 import io.hadron.core.cluster.HealCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -180,6 +181,13 @@ final class ClusterDuties implements AutoCloseable {
     private void relieveDetached(MetadataView view) {
         var detached = reports.contact().detached();
         if (!detached.isEmpty()) {
+            for (var step : MetadataCommand.steps(Detachments.dormant(view, detached))) {
+                var _ =
+                        controller
+                                .submit(new DormancyCommand.Wake(step))
+                                .toCompletableFuture()
+                                .join();
+            }
             for (var step : MetadataCommand.steps(Detachments.handOver(view, detached))) {
                 SubmitResult result =
                         controller

@@ -171,7 +171,8 @@ final class Deposition {
                 gone.stream()
                         .flatMap(node ->
                                 view.controlGroupsOn(node).stream()
-                                        .filter(group -> group.leader().equals(node)))
+                                        .filter(group ->
+                                                group.leader().equals(node) && !group.isDormant()))
                         .toList();
         for (ControlGroup group : led) {
             for (NodeId member : group.replicas()) {

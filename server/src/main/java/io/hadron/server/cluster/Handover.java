@@ -89,7 +89,9 @@ final class Handover {
     private boolean handOverGroups(long deadline) throws InterruptedException {
         MetadataView view = controller.current();
         List<ControlGroup> led =
-                view.controlGroupsOn(self).stream().filter(g -> g.leader().equals(self)).toList();
+                view.controlGroupsOn(self).stream()
+                        .filter(g -> g.leader().equals(self) && !g.isDormant())
+                        .toList();
         if (led.isEmpty() || System.nanoTime() > deadline) {
             return false;
         }

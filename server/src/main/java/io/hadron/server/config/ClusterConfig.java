@@ -54,7 +54,13 @@ public record ClusterConfig(
                         doc =
                                 "Replicas of a new stream that names no number; 0 means three, or fewer in a"
                                         + " smaller cluster. Give all nodes the same value.")
-                int defaultReplicas) {
+                int defaultReplicas,
+        @Setting(
+                        value = "5m",
+                        doc =
+                                "Time without use after which a partition becomes dormant, and costs nothing at a"
+                                        + " restart or a fail-over: 1s to 365d, or off. Give all nodes the same value.")
+                String dormantAfter) {
     private static final int MAX_JOIN = 32;
 
     public ClusterConfig {
@@ -62,6 +68,7 @@ public record ClusterConfig(
         otherSecret = otherSecret.strip();
         join = List.copyOf(join);
         var _ = healDelay(healAfter);
+        var _ = delay("cluster.dormantAfter", dormantAfter);
         Checks.range("cluster.defaultPartitions", defaultPartitions, 1, StreamSpec.MAX_PARTITIONS);
         Checks.range("cluster.defaultReplicas", defaultReplicas, 0, StreamSpec.MAX_REPLICAS);
         checkLength("cluster.secret", secret);
@@ -99,9 +106,15 @@ public record ClusterConfig(
     }
 
     private static @Nullable Duration healDelay(String text) {
-        if (text.isBlank()) {
-            return null;
-        }
+        return text.isBlank() ? null : delay("cluster.healAfter", text);
+    }
+
+    /** Returns {@code dormantAfter}: zero for off. */
+    public Duration dormantDelay() {
+        return delay("cluster.dormantAfter", dormantAfter);
+    }
+
+    private static Duration delay(String name, String text) {
         // Tools that write YAML 1.1 turn off into false.
         if (text.strip().matches("(?i)off|false")) {
             return Duration.ZERO;
@@ -111,9 +124,9 @@ public record ClusterConfig(
             delay = DurationText.parse(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "cluster.healAfter must be off or a duration such as 30m, not " + text, e);
+                    name + " must be off or a duration such as 30m, not " + text, e);
         }
-        Checks.range("cluster.healAfter", delay, "1s", "365d");
+        Checks.range(name, delay, "1s", "365d");
         return delay;
     }
 
@@ -132,6 +145,8 @@ public record ClusterConfig(
                 + defaultPartitions
                 + ", defaultReplicas="
                 + defaultReplicas
+                + ", dormantAfter="
+                + dormantAfter
                 + "]";
     }
 }

@@ -7,7 +7,11 @@ import java.time.Duration;
 /** The threads that own partitions, and their memory. */
 public record ShardsConfig(
         @Setting(value = "0", doc = "Shard threads; 0 takes one per processor.") int count,
-        @Setting(value = "128MiB", doc = "Newest batches kept in memory, over all partitions.")
+        @Setting(
+                        value = "128MiB",
+                        doc =
+                                "Most memory for the newest batches, over all partitions. Above 1/16 of it, batches"
+                                        + " that readers and replicas have passed leave after 4 s.")
                 DataSize tailCache,
         @Setting(
                         value = "30s",

@@ -29,6 +29,11 @@ public record StoreConfig(
                         doc = "Most payload in one group commit; a larger batch goes alone.")
                 DataSize commit,
         @Setting(
+                        value = "true",
+                        doc =
+                                "Large batches stay in the files of the journal, and RocksDB points to them. With false, RocksDB stores every new batch itself, so each byte is written twice.")
+                boolean writeOnce,
+        @Setting(
                         value = "128MiB",
                         doc = "Size of a file that can be given back on a full disk; 0 for none.")
                 DataSize reserve,
@@ -98,6 +103,7 @@ public record StoreConfig(
                 // when a client sends the batch.
                 new StorageLimits(
                         StorageLimits.MOST_BATCH, defaults.maxStateKey(), defaults.maxStateValue()),
-                new StorageSpace(reserve.bytes(), fullBelow.bytes(), lowBelow.bytes(), spacePoll));
+                new StorageSpace(reserve.bytes(), fullBelow.bytes(), lowBelow.bytes(), spacePoll),
+                writeOnce);
     }
 }

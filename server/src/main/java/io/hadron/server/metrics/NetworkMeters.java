@@ -19,6 +19,7 @@ public final class NetworkMeters implements NetworkEvents {
     private final LongAdder refusedByAdmin;
     private final LongAdder bytesIn;
     private final LongAdder bytesOut;
+    private final LongAdder directWrites;
     private final LongAdder pauses;
     private final Map<Method, LongAdder> requests = new EnumMap<>(Method.class);
     private final Map<Method, LongAdder> requestBytes = new EnumMap<>(Method.class);
@@ -33,6 +34,10 @@ public final class NetworkMeters implements NetworkEvents {
         metrics.gauge("hadron.connections", "Open connections", this::connections);
         bytesIn = bytes(metrics, "in");
         bytesOut = bytes(metrics, "out");
+        directWrites =
+                metrics.adder(
+                        "hadron.network.direct.writes",
+                        "Writes to clients that did not have to wake an event loop");
         pauses =
                 metrics.adder(
                         "hadron.network.pauses",
@@ -106,6 +111,11 @@ public final class NetworkMeters implements NetworkEvents {
     @Override
     public void sent(long bytes) {
         bytesOut.add(bytes);
+    }
+
+    @Override
+    public void sentDirectly() {
+        directWrites.increment();
     }
 
     @Override

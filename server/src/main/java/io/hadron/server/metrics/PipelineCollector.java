@@ -4,6 +4,7 @@ import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.StageFigures;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -30,6 +32,7 @@ public final class PipelineCollector implements MultiCollector {
     };
 
     private final Map<Attempts, AtomicLongArray> durations = new ConcurrentHashMap<>();
+    private final LongAdder decoded = new LongAdder();
     private volatile Supplier<Map<String, List<PipelineFigures>>> source = Map::of;
 
     private record Attempts(String pipeline, String stage, boolean done) {}
@@ -64,10 +67,25 @@ public final class PipelineCollector implements MultiCollector {
         }
     }
 
+    /** Counts resting instances that any replica on this node has decoded. */
+    public void decoded(long count) {
+        decoded.add(count);
+    }
+
     @Override
     public MetricSnapshots collect() {
         List<MetricSnapshot> all = new ArrayList<>(PipelineGauges.of(source.get()));
         all.add(histogram());
+        all.add(
+                CounterSnapshot.builder()
+                        .name("hadron_pipeline_instances_decoded")
+                        .help(
+                                "Resting instances that this node has decoded from snapshots and rows")
+                        .dataPoint(
+                                CounterSnapshot.CounterDataPointSnapshot.builder()
+                                        .value(decoded.doubleValue())
+                                        .build())
+                        .build());
         return new MetricSnapshots(all);
     }
 

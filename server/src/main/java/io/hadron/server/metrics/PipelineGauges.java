@@ -47,6 +47,11 @@ final class PipelineGauges {
                         pipelines,
                         PipelineFigures::getOpen),
                 sum(
+                        "hadron_pipeline_instance_rows",
+                        "Open instances that rest on disk, outside the heap",
+                        pipelines,
+                        PipelineFigures::getRows),
+                sum(
                         "hadron_pipeline_unplaced_outputs",
                         "Committed outputs that are not in their streams yet",
                         pipelines,

@@ -3,6 +3,7 @@ package io.hadron.server.metrics;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreMetrics;
 import io.hadron.storage.StoreObserver;
+import io.hadron.storage.rocksdb.JournalMetrics;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -61,6 +62,32 @@ public final class StoreMeters implements StoreObserver {
                 "hadron.store.stall.polls",
                 "Looks at the engine that found writers slowed or stopped",
                 () -> figures.get().stallPolls());
+    }
+
+    /** Registers the figures of the write path. Call once, after the store has opened. */
+    public void showJournal(Supplier<JournalMetrics> figures) {
+        metrics.gauge(
+                "hadron.store.journal",
+                "1 if commits go through the journal",
+                () -> figures.get().inUse() ? 1 : 0);
+        metrics.gauge(
+                "hadron.store.journal.replay.files",
+                "Finished files of the journal that a start would replay",
+                () -> figures.get().replayFiles());
+        metrics.counter(
+                "hadron.store.journal.bytes",
+                "Bytes written to the journal",
+                () -> figures.get().bytes());
+        metrics.counter(
+                "hadron.store.journal.syncs", "Syncs of the journal", () -> figures.get().syncs());
+        metrics.counter(
+                "hadron.store.engine.writes",
+                "Writes to RocksDB",
+                () -> figures.get().engineWrites());
+        metrics.counter(
+                "hadron.store.engine.early.writes",
+                "Writes to RocksDB that a commit had to wait for",
+                () -> figures.get().earlyEngineWrites());
     }
 
     @Override

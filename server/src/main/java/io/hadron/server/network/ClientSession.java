@@ -194,11 +194,6 @@ final class ClientSession implements Session {
         }
     }
 
-    /** Whether every frame has been handed to the channel. */
-    boolean drained() {
-        return outbox.isEmpty();
-    }
-
     /**
      * Ends the session without an ERROR frame. Returns false if it was ending already. Event loop.
      */

@@ -6,7 +6,10 @@ import io.hadron.server.quota.Seat;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** The part of the node's limits that one connection holds for its team. One event loop. */
+/**
+ * The part of the node's limits that one connection holds for its team. One event loop, but calls
+ * end on any thread.
+ */
 final class ClientShare {
     /** Requests and channels are counted in steps, so that most requests touch nothing shared. */
     private static final int STEP = 8;
@@ -39,7 +42,7 @@ final class ClientShare {
     }
 
     /** Counts the connection for its caller's team. Returns the refusal, or null. */
-    @Nullable String join(Team team) {
+    synchronized @Nullable String join(Team team) {
         String refusal = seat.join(team);
         if (refusal == null) {
             account.join(team);
@@ -53,7 +56,7 @@ final class ClientShare {
      * Makes room for one request beside the open requests and channels. Returns the refusal, or
      * null.
      */
-    @Nullable String beginCall(int open) {
+    synchronized @Nullable String beginCall(int open) {
         if (open >= counted + STEP && !caller.equals(Team.UNLIMITED)) {
             if (!calls.tryTake(caller, STEP)) {
                 return calls.refusal(caller, "open requests and channels");
@@ -63,14 +66,14 @@ final class ClientShare {
         return null;
     }
 
-    void endCall(int open) {
+    synchronized void endCall(int open) {
         if (counted > 0 && open <= counted - STEP) {
             counted -= STEP;
             calls.give(caller, STEP);
         }
     }
 
-    void leave() {
+    synchronized void leave() {
         seat.leave();
         calls.give(caller, counted);
         counted = 0;

@@ -37,6 +37,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Liveness.
     private final NetworkContext context;
     private final ClientShare share;
     private final InboundBudget.Account account;
+    private final Outbox outbox;
     private final ClientSession session;
     private final FrameDispatch dispatch;
     private final FrameReader reader;
@@ -65,7 +66,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Liveness.
         OpenRequests channels = new OpenRequests();
         this.liveness = new Liveness(context.network(), channel.eventLoop(), id, this);
         Settled settled = new Settled(requests, channels, liveness, context.events(), share);
-        Outbox outbox = new Outbox(channel, settled);
+        this.outbox = new Outbox(channel, settled);
         this.session =
                 new ClientSession(
                         id, channel, context.limits().outboundBytes(), outbox, this::linger);
@@ -284,6 +285,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Liveness.
 
     private void handshakeDone() {
         reader.limit(context.limits().frameBytes());
+        outbox.allowDirectWrites(context.events()::sentDirectly);
         liveness.use(dispatch.health());
         liveness.handshakeDone(dispatch.clientKnowsRest());
         endHold();
@@ -344,7 +346,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Liveness.
      * frame.
      */
     private void linger() {
-        if (!session.drained()) {
+        if (!outbox.flush()) {
             channel.eventLoop().execute(this::linger);
             return;
         }

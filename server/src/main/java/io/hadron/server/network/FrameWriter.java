@@ -3,21 +3,22 @@ package io.hadron.server.network;
 import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.FrameCodec;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.concurrent.FastThreadLocal;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns frames into writes. Heads and small payloads share a buffer, so that many small responses
- * are one write. Large payloads are written without a copy. One event loop.
+ * are one write. Large payloads are written without a copy. One thread at a time.
  */
 final class FrameWriter {
     private static final int COPIED_PAYLOAD_BYTES = 2048;
     private static final int SCRATCH_BYTES = 4096;
     private static final int SHARED_BYTES = 32 << 10;
 
-    /** One buffer for each event loop, so that idle connections need none. */
+    /** One buffer for each thread, so that idle connections need none. */
     private static final FastThreadLocal<ByteBuffer> SCRATCH =
             new FastThreadLocal<>() {
                 @Override
@@ -26,11 +27,13 @@ final class FrameWriter {
                 }
             };
 
-    private final Channel channel;
+    private final ByteBufAllocator allocator;
+    private final Consumer<ByteBuf> output;
     private @Nullable ByteBuf shared;
 
-    FrameWriter(Channel channel) {
-        this.channel = channel;
+    FrameWriter(ByteBufAllocator allocator, Consumer<ByteBuf> output) {
+        this.allocator = allocator;
+        this.output = output;
     }
 
     /**
@@ -53,12 +56,12 @@ final class FrameWriter {
         }
     }
 
-    /** Passes the shared buffer to the channel. */
+    /** Passes the shared buffer to the output. */
     void finish() {
         ByteBuf collected = shared;
         if (collected != null) {
             shared = null;
-            channel.write(collected, channel.voidPromise());
+            output.accept(collected);
         }
     }
 
@@ -83,7 +86,7 @@ final class FrameWriter {
         }
         finish();
         int size = Math.max(bytes, (int) Math.min(SHARED_BYTES, bytes + follow));
-        ByteBuf fresh = channel.alloc().directBuffer(size, size);
+        ByteBuf fresh = allocator.directBuffer(size, size);
         shared = fresh;
         return fresh;
     }
@@ -99,7 +102,7 @@ final class FrameWriter {
     private void writePayload(OutboundFrame frame) {
         for (int i = 0; i < frame.payload().size(); i++) {
             Payload part = frame.payload().get(i);
-            channel.write(PayloadBuffers.forWrite(part), channel.voidPromise());
+            output.accept(PayloadBuffers.forWrite(part));
         }
     }
 }

@@ -49,7 +49,7 @@ final class Liveness {
     private HealthCheck health;
     private long startedNanos;
     private long heardNanos;
-    private long sentNanos;
+    private volatile long sentNanos;
     private long askedNanos;
     private long frameSinceNanos;
     private long frameNumber;
@@ -133,6 +133,7 @@ final class Liveness {
         asked = false;
     }
 
+    /** Any thread. */
     void sent() {
         sentNanos = now();
     }

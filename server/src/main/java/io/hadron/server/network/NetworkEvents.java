@@ -3,7 +3,7 @@ package io.hadron.server.network;
 import io.hadron.proto.frame.Method;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the events of the network, for metrics. Called on event loops: must be cheap. */
+/** Receives the events of the network, for metrics. Called on the data path: must be cheap. */
 public interface NetworkEvents {
     /** A connection was accepted. */
     default void connected() {}
@@ -19,6 +19,9 @@ public interface NetworkEvents {
 
     /** Bytes were written to a socket. */
     default void sent(long bytes) {}
+
+    /** A thread has written to a socket in place of its event loop. */
+    default void sentDirectly() {}
 
     /** A request has arrived completely. */
     default void request(Method method, int bytes) {}

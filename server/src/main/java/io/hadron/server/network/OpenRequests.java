@@ -4,7 +4,8 @@ import java.util.Arrays;
 
 /**
  * The correlations in use on one connection, each with the time of its request. A hash table of
- * longs with open addressing, since every request uses it. One event loop.
+ * longs with open addressing, since every request uses it. Thread-safe: the thread that writes an
+ * answer removes its request.
  */
 final class OpenRequests {
     private static final long ABSENT = Long.MIN_VALUE;
@@ -19,20 +20,20 @@ final class OpenRequests {
         return array;
     }
 
-    int size() {
+    synchronized int size() {
         return size;
     }
 
-    boolean contains(long key) {
+    synchronized boolean contains(long key) {
         return values[find(key)] != ABSENT;
     }
 
-    boolean contains(long key, long value) {
+    synchronized boolean contains(long key, long value) {
         return values[find(key)] == value;
     }
 
     /** Adds a key. False if it exists already. */
-    boolean add(long key, long value) {
+    synchronized boolean add(long key, long value) {
         int at = find(key);
         if (values[at] != ABSENT) {
             return false;
@@ -47,7 +48,7 @@ final class OpenRequests {
     }
 
     /** Removes a key. Returns its value, or {@code otherwise} if it does not exist. */
-    long remove(long key, long otherwise) {
+    synchronized long remove(long key, long otherwise) {
         int at = find(key);
         long value = values[at];
         if (value == ABSENT) {

@@ -6,18 +6,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Queues frames from any thread for one socket. The first frame schedules a drain on the event
- * loop; frames that are queued before the drain share its flush.
- */
-final class Outbox {
+/** Queues frames from any thread for one socket. The frames of one drain share a write. */
+final class Outbox implements SocketOutput.Source {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
     private static final int FRAMES_PER_TURN = 1024;
     private static final long BYTES_PER_TURN = 8 << 20;
@@ -34,18 +29,19 @@ final class Outbox {
     /** Bytes of large pushes that are not written completely. */
     private final AtomicLong largeBytes = new AtomicLong();
 
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final SocketOutput output;
     private volatile boolean closed;
 
     /**
      * Makes the outbox of a channel.
      *
-     * @param leaving receives each frame just before it is written, on the event loop
+     * @param leaving receives each frame just before it is written, on the writing thread
      */
     Outbox(Channel channel, Consumer<OutboundFrame> leaving) {
         this.channel = channel;
         this.leaving = leaving;
-        this.writer = new FrameWriter(channel);
+        this.output = new SocketOutput(channel, this);
+        this.writer = new FrameWriter(channel.alloc(), output::write);
     }
 
     /**
@@ -65,7 +61,7 @@ final class Outbox {
             releaseQueue();
             return 0;
         }
-        schedule();
+        output.send();
         return pendingBytes() - Math.max(weight, largeBytes.get());
     }
 
@@ -79,47 +75,53 @@ final class Outbox {
         return queuedBytes.get() + (buffer == null ? 0 : buffer.totalPendingWriteBytes());
     }
 
-    boolean isEmpty() {
-        return queue.isEmpty();
+    @Override
+    public long queuedBytes() {
+        return queuedBytes.get();
     }
 
-    /** Drops all queued and later frames. */
-    void close() {
+    /** See {@link SocketOutput#allowDirectWrites}. */
+    void allowDirectWrites(Runnable counter) {
+        output.allowDirectWrites(counter);
+    }
+
+    /** Passes frames to the channel. Returns true if it has all of them. Event loop. */
+    boolean flush() {
+        // Read first: a frame that has left the queue may be in the hands of another thread.
+        boolean empty = queue.isEmpty();
+        output.writeOnLoop(this::drain);
+        return empty;
+    }
+
+    @Override
+    public void close() {
         closed = true;
         releaseQueue();
     }
 
-    private void schedule() {
-        if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-            try {
-                channel.eventLoop().execute(this::drain);
-            } catch (RejectedExecutionException e) {
-                close();
-            }
-        }
-    }
-
-    private void drain() {
-        scheduled.set(false);
+    @Override
+    public boolean drain() {
         boolean more = true;
         try {
             more = writeTurn();
         } catch (RuntimeException e) {
             LOG.error("closing {}: a frame could not be written", channel.remoteAddress(), e);
+            close();
             channel.close();
         }
         writer.finish();
-        channel.flush();
-        if (more) {
-            schedule();
-        }
+        return more;
     }
 
     /** Writes some frames. Returns whether there may be more. */
     private boolean writeTurn() {
         long bytes = 0;
         for (int frames = 0; frames < FRAMES_PER_TURN && bytes < BYTES_PER_TURN; frames++) {
-            OutboundFrame frame = queue.poll();
+            OutboundFrame next = queue.peek();
+            if (next != null && !output.takes(next.weight())) {
+                return true;
+            }
+            OutboundFrame frame = next == null ? null : queue.poll();
             if (frame == null) {
                 return false;
             }

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 
 /**
  * Tracks requests and channels when frames are written. A response ends its request, and keeps the
- * channel open if the method opens one. An error or a response to CLOSE ends the channel. One event
- * loop.
+ * channel open if the method opens one. An error or a response to CLOSE ends the channel. Runs on
+ * the writing thread.
  */
 final class Settled implements Consumer<OutboundFrame> {
     private final OpenRequests requests;

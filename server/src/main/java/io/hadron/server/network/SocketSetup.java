@@ -2,7 +2,6 @@ package io.hadron.server.network;
 
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -14,9 +13,7 @@ import java.util.function.BiConsumer;
  */
 public record SocketSetup(
         Transport transport, EventLoopGroup loops, Map<ChannelOption<?>, Object> options) {
-    /**
-     * For connections that carry batches: they read into the node's pool, and send without delay.
-     */
+    /** For connections that carry batches: they use the node's pool, and send without delay. */
     public static SocketSetup forBatches(
             Transport transport,
             EventLoopGroup loops,
@@ -29,8 +26,7 @@ public record SocketSetup(
                 Map.ofEntries(
                         Map.entry(ChannelOption.ALLOCATOR, buffers.allocator()),
                         Map.entry(
-                                ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(receiveBytes)),
+                                ChannelOption.RECVBUF_ALLOCATOR, new ReceiveBuffers(receiveBytes)),
                         Map.entry(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark),
                         Map.entry(ChannelOption.TCP_NODELAY, true),
                         Map.entry(ChannelOption.SO_KEEPALIVE, true)));

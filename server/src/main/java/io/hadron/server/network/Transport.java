@@ -3,11 +3,9 @@ package io.hadron.server.network;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -38,27 +36,9 @@ public enum Transport {
             @Override
             protected IoEventLoop newChild(
                     Executor executor, IoHandlerFactory handlers, Object... args) {
-                return new ClosingLoop(this, executor, handlers);
+                return new SocketLoop(this, executor, handlers);
             }
         };
-    }
-
-    /**
-     * Closes its sockets when it ends. Netty leaves them open if the stop comes while the loop runs
-     * tasks, and their clients would then wait for answers that never come.
-     */
-    private static final class ClosingLoop extends SingleThreadIoEventLoop {
-        ClosingLoop(IoEventLoopGroup group, Executor executor, IoHandlerFactory handlers) {
-            super(group, executor, handlers);
-        }
-
-        @Override
-        protected void run() {
-            super.run();
-            if (isShuttingDown()) {
-                ioHandler().prepareToDestroy();
-            }
-        }
     }
 
     /** The listening socket's class. */

@@ -2,6 +2,7 @@ package io.hadron.server.node;
 
 import io.hadron.control.log.DiskReads;
 import io.hadron.server.config.ReplicationConfig;
+import io.hadron.server.network.SendRound;
 import io.hadron.server.reads.CatchUpPace;
 import io.hadron.server.reads.PacedReads;
 import io.hadron.storage.SpaceState;
@@ -39,6 +40,14 @@ final class CatchUpWatch implements StoreObserver {
     public void committed(int writes, long bytes, long nanos) {
         pace.committed(nanos);
         next.committed(writes, bytes, nanos);
+    }
+
+    /** The acks and receipts of one commit share their writes to the sockets. */
+    @Override
+    public void completing(Runnable completions) {
+        try (var _ = SendRound.open()) {
+            next.completing(completions);
+        }
     }
 
     @Override

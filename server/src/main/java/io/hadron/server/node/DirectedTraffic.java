@@ -118,6 +118,7 @@ record DirectedTraffic(
                     if (opening && !log.isLeader()) {
                         continue;
                     }
+                    log.expectHandover(); // every planned move begins with a survey
                     LogSummary summary = log.summary();
                     found.put(
                             new ControlGroupId(log.group()),

@@ -19,7 +19,8 @@ record DiskGauge(Store store, long lowBelow) {
         for (long group : store.groups()) {
             long bytes = store.bounds(group).sizeBytes();
             if (bytes >= LEAST_BYTES) {
-                logs.put(group, bytes);
+                // Rows refer to events in their log, so a small log has a small state.
+                logs.put(group, bytes + store.stateBytes(group));
             }
         }
         return new DiskBudget.Report(Math.max(0, store.metrics().diskFreeBytes() - lowBelow), logs);

@@ -48,7 +48,7 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
         Map<ObjectId, List<ConsumerController>> byStream = new LinkedHashMap<>();
         for (StreamController partition : partitions.all()) {
             ConsumerController consumers = partitions.consumersOf(partition.log().group());
-            if (consumers != null && partition.isServing()) {
+            if (consumers != null && (partition.isServing() || partition.rest().isStandIn())) {
                 byStream.computeIfAbsent(partition.place().stream(), id -> new ArrayList<>())
                         .add(consumers);
             }
@@ -123,7 +123,7 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
                     .partition()
                     .shard()
                     .execute(() -> {
-                        if (consumers.isLeading()) {
+                        if (consumers.isLeading() || consumers.standsIn()) {
                             int index = consumers.partition().place().index();
                             long delivered = GroupOperations.delivered(consumers, group.id());
                             GroupOperations.lag(

@@ -30,6 +30,7 @@ import io.hadron.server.peer.NettyPeerNetwork;
 import io.hadron.server.peer.PeerSelf;
 import io.hadron.server.request.Dispatcher;
 import io.hadron.storage.Store;
+import io.hadron.storage.rocksdb.RocksStore;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -104,7 +105,7 @@ public final class HadronNode implements AutoCloseable {
         parts.add(TlsStart.open(config, ports, metrics));
         openAdminPort();
         NodeIdentity identity = openDirectory();
-        Store store = openStore(identity);
+        RocksStore store = openStore(identity);
         NodeStorage storage = startThreads(store);
         HostedGroups groups = prepareGroups(identity, storage);
         ServingWatch watch = startController(identity, store, groups);
@@ -157,10 +158,13 @@ public final class HadronNode implements AutoCloseable {
         return identity;
     }
 
-    private Store openStore(NodeIdentity identity) throws NodeStartException, InterruptedException {
+    private RocksStore openStore(NodeIdentity identity)
+            throws NodeStartException, InterruptedException {
         waitsFor("storage");
-        Store store = parts.add(NodeStorage.openStore(config, identity, files.tables(), catchUp));
+        RocksStore store =
+                parts.add(NodeStorage.openStore(config, identity, files.tables(), catchUp));
         metrics.store().show(store::metrics);
+        metrics.store().showJournal(store::journalMetrics);
         callOff.check();
         return store;
     }
@@ -177,7 +181,8 @@ public final class HadronNode implements AutoCloseable {
                 config, identity.self(), storage, controller, partitions, metrics);
     }
 
-    private ServingWatch startController(NodeIdentity identity, Store store, HostedGroups groups)
+    private ServingWatch startController(
+            NodeIdentity identity, RocksStore store, HostedGroups groups)
             throws NodeStartException, InterruptedException {
         waitsFor("the cluster controller");
         ServingWatch watch = new ServingWatch(controller::metadata);
@@ -186,7 +191,7 @@ public final class HadronNode implements AutoCloseable {
                         groups.director(),
                         watch,
                         groups.member(),
-                        new LevelWatch(config.node().data()));
+                        new LevelWatch(config.node().data(), store));
         ClusterController started =
                 starting.start(
                         identity,

@@ -137,6 +137,11 @@ record HostedGroups(
                 "Replicas of absent nodes that healing has yet to rebuild",
                 () -> controller.orNull() == null ? 0 : replicasToRebuild(controller.metadata()));
         member.healAfter(config.cluster().healDelay());
+        director.dormantAfter(config.cluster().dormantDelay());
+        metrics.gauge(
+                "hadron.partitions.dormant",
+                "Dormant partitions of which this node holds a replica",
+                () -> partitions.all().stream().filter(each -> each.rest().isDormant()).count());
         var systemHost =
                 new SystemWriters.Host(
                         self,

@@ -3,23 +3,27 @@ package io.hadron.server.node;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.machine.LevelPlan;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.storage.rocksdb.RocksStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the cluster's feature level in the data directory, and logs when it rises or could be
- * raised. On the controller's apply thread, except {@link #tell}.
+ * Saves the cluster's feature level in the data directory, switches the store to the journal, and
+ * logs when the level rises or could be raised. On the controller's apply thread, except {@link
+ * #tell}.
  */
 final class LevelWatch {
     private static final Logger LOG = LoggerFactory.getLogger(LevelWatch.class);
 
     private final Path data;
+    private final RocksStore store;
     private int noted = FeatureLevel.FIRST;
 
-    LevelWatch(Path data) {
+    LevelWatch(Path data, RocksStore store) {
         this.data = data;
+        this.store = store;
     }
 
     void changed(MetadataView state) {
@@ -34,6 +38,9 @@ final class LevelWatch {
         } catch (IOException e) {
             // Not fatal: older builds refuse the metadata, too, with a less helpful message.
             LOG.warn("could not save feature level {} in {}: {}", level, data, e.toString());
+        }
+        if (level >= FeatureLevel.JOURNAL) {
+            var _ = store.useJournal(); // the store reports its own failure
         }
     }
 

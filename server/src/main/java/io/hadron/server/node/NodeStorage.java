@@ -36,7 +36,7 @@ record NodeStorage(
     private static final int DISK_READ_THREADS = 2;
     private static final int CATCH_UP_THREADS = 6;
 
-    static Store openStore(
+    static RocksStore openStore(
             ServerConfig config, NodeIdentity identity, int openFiles, StoreObserver observer)
             throws NodeStartException {
         NodeIdentity.First first = identity.first();
@@ -58,7 +58,7 @@ record NodeStorage(
                 DataPrivacy.close(config.node().data(), identity.fresh());
                 // The data directory may be a volume that belongs to another user.
                 DataPrivacy.close(config.node().data().resolve("store"), false);
-                yield opened.store();
+                yield (RocksStore) opened.store();
             }
         };
     }

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 
 /**
  * The control groups for which the start of a node waits. A group that only this node holds must be
- * served. A group with other replicas only has to be open, as the nodes may be waiting for each
- * other. Groups that this node has given up do not delay the start: an operator must decide on
- * them, and needs a running node.
+ * served, unless it is dormant. A group with other replicas only has to be open, as the nodes may
+ * be waiting for each other. Groups that this node has given up do not delay the start: an operator
+ * must decide on them, and needs a running node.
  */
 final class OwnGroups {
     private final NodeId self;
@@ -46,7 +46,7 @@ final class OwnGroups {
     private boolean isThere(ControlGroup group) {
         long id = group.id().value();
         boolean alone = group.holders().equals(List.of(self)) && group.counts(self);
-        return alone
+        return (alone && !group.isDormant())
                 ? group.isEstablished() || partitions.hasGivenUp(id)
                 : partitions.log(id) != null;
     }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,7 @@ record PipelineSample(Partitions partitions)
         Map<Shard, List<ConsumerController>> byShard = new HashMap<>();
         for (StreamController partition : partitions.all()) {
             ConsumerController consumers = partitions.consumersOf(partition.log().group());
-            if (consumers != null && partition.isServing()) {
+            if (consumers != null && (partition.isServing() || partition.rest().isStandIn())) {
                 byShard.computeIfAbsent(partition.shard(), _ -> new ArrayList<>()).add(consumers);
             }
         }
@@ -39,12 +38,7 @@ record PipelineSample(Partitions partitions)
         byShard.forEach((shard, controllers) ->
                 answers.add(
                         CompletableFuture.supplyAsync(
-                                () ->
-                                        controllers.stream()
-                                                .map(ConsumerController::pipelines)
-                                                .filter(Objects::nonNull)
-                                                .map(PipelineSample::running)
-                                                .toList(),
+                                () -> controllers.stream().map(PipelineSample::figures).toList(),
                                 shard)));
         var _ =
                 CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
@@ -60,6 +54,14 @@ record PipelineSample(Partitions partitions)
                                                     .add(figures))));
         }
         return all;
+    }
+
+    private static Map<String, PipelineFigures> figures(ConsumerController consumers) {
+        PipelineTerm term = consumers.pipelines();
+        if (term != null) {
+            return running(term);
+        }
+        return consumers.standsIn() ? consumers.dormantPipelines().sample() : Map.of();
     }
 
     /** A following pipeline must not trigger alerts on missing workers or old tasks. */

@@ -3,6 +3,7 @@ package io.hadron.server.node;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
@@ -54,7 +55,7 @@ final class ReplicationSample implements Supplier<ReplicationFigures> {
         long learned = 0;
         long lacking = 0;
         for (ControlGroup group : view.controlGroupsOn(self)) {
-            if (group.leader().equals(self)) {
+            if (Dormancy.countedLeader(view, group).equals(self)) {
                 led++;
                 lacking += isWhole(group, up) ? 0 : 1;
             } else if (group.learners().contains(self)) {

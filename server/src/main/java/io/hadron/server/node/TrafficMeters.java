@@ -87,4 +87,9 @@ final class TrafficMeters implements TrafficObserver {
     public void stageEnded(String pipeline, String stage, boolean done, long millis) {
         pipelines.ended(pipeline, stage, done, millis);
     }
+
+    @Override
+    public void instancesDecoded(long count) {
+        pipelines.decoded(count);
+    }
 }

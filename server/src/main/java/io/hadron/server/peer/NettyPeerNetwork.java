@@ -181,13 +181,35 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
 
     @Override
     public void send(NodeId to, long group, PeerMessage message, List<Payload> batches) {
-        PeerLink link = links.get(to);
-        PeerConnection connection = link == null ? null : link.connection();
+        PeerConnection connection = connection(to);
         if (connection == null) {
             batches.forEach(Payload::release);
         } else {
             connection.outbox().add(group, message, batches);
         }
+    }
+
+    @Override
+    public void hold(NodeId to, long group, PeerMessage message, List<Payload> batches) {
+        PeerConnection connection = connection(to);
+        if (connection == null) {
+            batches.forEach(Payload::release);
+        } else {
+            connection.outbox().hold(group, message, batches);
+        }
+    }
+
+    @Override
+    public void release(NodeId to) {
+        PeerConnection connection = connection(to);
+        if (connection != null) {
+            connection.outbox().release();
+        }
+    }
+
+    private @Nullable PeerConnection connection(NodeId peer) {
+        PeerLink link = links.get(peer);
+        return link == null ? null : link.connection();
     }
 
     @Override
@@ -202,8 +224,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
 
     @Override
     public void send(NodeId to, NodeMessage message) {
-        PeerLink link = links.get(to);
-        PeerConnection connection = link == null ? null : link.connection();
+        PeerConnection connection = connection(to);
         if (connection != null) {
             connection.outbox().add(message);
         }
@@ -222,15 +243,13 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
 
     @Override
     public long waitingBytes(NodeId peer) {
-        PeerLink link = links.get(peer);
-        PeerConnection connection = link == null ? null : link.connection();
-        return connection == null ? 0 : connection.outbox().waitingBytes();
+        PeerConnection connection = connection(peer);
+        return connection == null ? 0 : connection.outbox().queuedBytes();
     }
 
     @Override
     public boolean hasRoom(NodeId peer) {
-        PeerLink link = links.get(peer);
-        PeerConnection connection = link == null ? null : link.connection();
+        PeerConnection connection = connection(peer);
         return connection == null || connection.outbox().hasRoom();
     }
 
@@ -358,6 +377,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
         if (listening != null) {
             listening.close().awaitUninterruptibly();
         }
+        links.keySet().forEach(this::release);
         loop.submit(() -> links.values().forEach(PeerLink::drop)).awaitUninterruptibly();
         open.forEach(channel -> channel.close().awaitUninterruptibly(CLOSE_WAIT_MS));
         group.shutdownGracefully(0, CLOSE_WAIT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();

@@ -257,6 +257,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
 
     private void known(PeerIdentity identity) {
         reader.trust();
+        outbox.allowDirectWrites();
         other = new NodeId(identity.getNode());
         owner.known(this, identity);
     }
@@ -273,6 +274,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
         long heartbeat = context.config().heartbeat().toNanos();
         long toBeat = heartbeat - Math.floorMod(now, heartbeat);
         long toEnd = Math.max(SHORTEST_NANOS, heardNanos + patienceNanos() - now);
+        outbox.expectTick(now + toBeat);
         tick =
                 channel.eventLoop()
                         .schedule(this::tick, Math.min(toBeat, toEnd), TimeUnit.NANOSECONDS);
@@ -309,6 +311,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
         }
         outbox.flush(); // in case a caller has not flushed
         if (other != null && !outbox.wroteSince()) {
+            outbox.release();
             outbox.plain(PeerLayout.KIND_PING, NodeMessage.getDefaultInstance());
         }
         plan(now);

@@ -5,16 +5,17 @@ import io.hadron.control.session.Payload;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.server.network.PayloadBuffers;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
+import io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns messages into writes, without flushing. Many messages share a frame. Small payloads are
- * copied behind the head; large ones are written without a copy. One event loop.
+ * copied behind the head; large ones are written without a copy. One thread at a time.
  */
 final class PeerFrameWriter {
     private static final int COPIED_BYTES = 1024;
@@ -22,14 +23,16 @@ final class PeerFrameWriter {
     private static final int FRAME_PAYLOAD_BYTES = 1 << 20;
     private static final int FIRST_BYTES = 2048;
 
-    private final Channel channel;
+    private final ByteBufAllocator allocator;
+    private final Consumer<ByteBuf> output;
     private PeerTraffic traffic = new PeerTraffic();
     private final List<Payload> payloads = new ArrayList<>();
     private @Nullable ByteBuf head;
     private long payloadBytes;
 
-    PeerFrameWriter(Channel channel) {
-        this.channel = channel;
+    PeerFrameWriter(ByteBufAllocator allocator, Consumer<ByteBuf> output) {
+        this.allocator = allocator;
+        this.output = output;
     }
 
     /** Counts all written bytes there from now on, and adds those written before. */
@@ -42,7 +45,7 @@ final class PeerFrameWriter {
     void group(long group, PeerMessage message, List<Payload> bytes, int size) {
         ByteBuf out = head;
         if (out == null) {
-            out = channel.alloc().directBuffer(FIRST_BYTES);
+            out = allocator.directBuffer(FIRST_BYTES);
             out.writerIndex(PeerLayout.PREFIX_BYTES);
             head = out;
         }
@@ -54,7 +57,7 @@ final class PeerFrameWriter {
         }
     }
 
-    /** Passes the current frame to the channel. */
+    /** Passes the current frame to the output. */
     void finish() {
         ByteBuf out = head;
         if (out == null) {
@@ -67,20 +70,20 @@ final class PeerFrameWriter {
             Payload part = payloads.get(i);
             if (part.size() <= COPIED_BYTES) {
                 if (out == null) {
-                    out = channel.alloc().directBuffer(FIRST_BYTES);
+                    out = allocator.directBuffer(FIRST_BYTES);
                 }
                 out.writeBytes(part.bytes());
                 part.release();
             } else {
                 if (out != null) {
-                    channel.write(out, channel.voidPromise());
+                    output.accept(out);
                     out = null;
                 }
-                channel.write(PayloadBuffers.forWrite(part), channel.voidPromise());
+                output.accept(PayloadBuffers.forWrite(part));
             }
         }
         if (out != null) {
-            channel.write(out, channel.voidPromise());
+            output.accept(out);
         }
         payloads.clear();
     }
@@ -89,11 +92,11 @@ final class PeerFrameWriter {
     void plain(int kind, MessageLite content) {
         finish();
         byte[] bytes = content.toByteArray();
-        ByteBuf out = channel.alloc().directBuffer(PeerLayout.PREFIX_BYTES + bytes.length);
+        ByteBuf out = allocator.directBuffer(PeerLayout.PREFIX_BYTES + bytes.length);
         out.writerIndex(PeerLayout.PREFIX_BYTES);
         out.writeBytes(bytes);
         seal(out, kind, 0);
-        channel.write(out, channel.voidPromise());
+        output.accept(out);
     }
 
     /** Drops the current frame. */

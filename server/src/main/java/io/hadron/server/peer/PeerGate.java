@@ -40,6 +40,16 @@ public final class PeerGate implements PeerPort, CourierPort {
     }
 
     @Override
+    public void hold(NodeId to, long group, PeerMessage message, List<Payload> batches) {
+        port.hold(to, group, message, batches);
+    }
+
+    @Override
+    public void release(NodeId to) {
+        port.release(to);
+    }
+
+    @Override
     public void flush() {
         port.flush();
     }

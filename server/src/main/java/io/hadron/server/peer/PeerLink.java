@@ -85,7 +85,7 @@ final class PeerLink {
                 session,
                 (System.nanoTime() - sinceNanos) / 1_000_000,
                 refusal,
-                open == null ? 0 : open.outbox().waitingBytes());
+                open == null ? 0 : open.outbox().queuedBytes());
     }
 
     /** The figures of the link, for metrics. Any thread. */
@@ -96,7 +96,7 @@ final class PeerLink {
                 open != null,
                 traffic.in(),
                 traffic.out(),
-                open == null ? 0 : open.outbox().waitingBytes());
+                open == null ? 0 : open.outbox().queuedBytes());
     }
 
     void start() {

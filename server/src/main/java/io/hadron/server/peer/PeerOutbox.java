@@ -4,24 +4,21 @@ import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Payload;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.proto.wire.peer.NodeMessage;
+import io.hadron.server.network.SocketOutput;
 import io.netty.channel.Channel;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queues messages from any thread for one connection. The first message schedules a drain on the
- * event loop; messages that are queued before the drain share its frames and its flush. Writes only
- * while the socket is writable. Exceeding the limit ends the connection; replication then continues
- * on a new one, from the state of the other node.
+ * Queues messages from any thread for one connection. The messages of one drain share its frames
+ * and its write. Writes only while the socket is writable. Exceeding the limit ends the connection;
+ * replication then continues on a new one, from the state of the other node.
  */
-final class PeerOutbox {
+final class PeerOutbox implements SocketOutput.Source {
     private static final Logger LOG = LoggerFactory.getLogger(PeerOutbox.class);
     private static final int WEIGHT_OF_MESSAGE = 96;
     private static final int EAGER_BYTES = 256 << 10;
@@ -48,9 +45,14 @@ final class PeerOutbox {
     /** Waiting bytes of single large batches. */
     private final AtomicLong largeBytes = new AtomicLong();
 
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final SocketOutput output;
     private volatile boolean closed;
-    private boolean wrote;
+    private volatile boolean wrote;
+
+    /** Whether the next flush has something to send. Held messages do not count. */
+    private volatile boolean due;
+
+    private volatile long nextTickNanos = System.nanoTime();
 
     /**
      * Makes the outbox of a channel.
@@ -59,13 +61,20 @@ final class PeerOutbox {
      */
     PeerOutbox(Channel channel, long limit, Runnable overflow) {
         this.channel = channel;
-        this.writer = new PeerFrameWriter(channel);
+        this.output = new SocketOutput(channel, this);
+        this.writer = new PeerFrameWriter(channel.alloc(), output::write);
         this.limit = limit;
         this.overflow = overflow;
     }
 
     /** Queues a message; takes over the references. Any thread. */
     void add(long group, PeerMessage message, List<Payload> bytes) {
+        hold(group, message, bytes);
+        due = true;
+    }
+
+    /** Queues a message that leaves with the next one, or at {@link #release}. Any thread. */
+    void hold(long group, PeerMessage message, List<Payload> bytes) {
         int size = 0;
         for (int i = 0; i < bytes.size(); i++) {
             size = Math.addExact(size, bytes.get(i).size());
@@ -99,14 +108,21 @@ final class PeerOutbox {
             close();
             overflow.run();
         } else if (now > EAGER_BYTES) {
-            schedule();
+            send();
         }
     }
 
-    /** Schedules the sending of queued messages. Any thread. */
+    /** Sends the queued messages, unless all of them are held. Any thread. */
     void flush() {
+        if (due) {
+            release();
+        }
+    }
+
+    /** Sends the queued messages, also held ones. Any thread. */
+    void release() {
         if (!groups.isEmpty()) {
-            schedule();
+            send();
         }
     }
 
@@ -118,7 +134,7 @@ final class PeerOutbox {
             }
             waitingBytes.addAndGet(message.getSerializedSize());
             node.add(message);
-            schedule();
+            send();
         }
     }
 
@@ -127,13 +143,13 @@ final class PeerOutbox {
         return waitingBytes.get() < limit / 2;
     }
 
-    /** The waiting bytes. Any thread. */
-    long waitingBytes() {
+    @Override
+    public long queuedBytes() {
         return waitingBytes.get();
     }
 
-    /** Drops all queued and later messages. Any thread. */
-    void close() {
+    @Override
+    public void close() {
         closed = true;
         releaseAll();
     }
@@ -141,14 +157,13 @@ final class PeerOutbox {
     /** The socket is writable again. Event loop. */
     void writable() {
         if (!groups.isEmpty() || !node.isEmpty()) {
-            schedule();
+            send();
         }
     }
 
     /** Writes a frame of the connection itself at once. Event loop. */
     void plain(int kind, MessageLite content) {
-        writer.plain(kind, content);
-        channel.flush();
+        output.writeOnLoop(() -> writer.plain(kind, content));
         wrote = true;
     }
 
@@ -164,52 +179,69 @@ final class PeerOutbox {
         return was;
     }
 
-    private void schedule() {
-        if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-            try {
-                channel.eventLoop().execute(this::drain);
-            } catch (RejectedExecutionException e) {
-                close();
-            }
+    /** See {@link SocketOutput#allowDirectWrites}. */
+    void allowDirectWrites() {
+        output.allowDirectWrites(() -> {});
+    }
+
+    /** Notes by when the event loop will have checked the connection again. */
+    void expectTick(long nanos) {
+        nextTickNanos = nanos;
+    }
+
+    /**
+     * Every byte counts as a heartbeat. A node whose event loop hangs reads nothing, so it must
+     * fall silent too, or no other node would take over.
+     */
+    private void send() {
+        if (System.nanoTime() - nextTickNanos < 0) {
+            output.send();
+        } else {
+            output.sendOnLoop();
         }
     }
 
-    private void drain() {
-        scheduled.set(false);
-        NodeMessage first = nextOfNode();
-        while (first != null) {
-            waitingBytes.addAndGet(-first.getSerializedSize());
-            if (isOfLargeBatch(first)) {
-                largeBytes.addAndGet(-first.getSerializedSize());
-            }
-            writer.plain(PeerLayout.KIND_NODE, first);
-            wrote = true;
-            first = nextOfNode();
-        }
-        int messages = 0;
-        while (messages < MESSAGES_PER_TURN && channel.isWritable()) {
-            QueuedMessage next = groups.poll();
-            if (next == null) {
-                break;
-            }
-            gone(next);
-            writer.group(next.group(), next.message(), next.bytes(), next.size());
-            messages++;
-        }
-        if (messages > 0) {
-            writer.finish();
-            wrote = true;
-        }
-        channel.flush();
-        if (messages == MESSAGES_PER_TURN) {
-            schedule();
-        }
+    @Override
+    public boolean drain() {
+        due = false;
+        boolean more = drainNode() || drainGroups();
+        writer.finish();
+        return more;
     }
 
-    /** The parts of a large batch wait for the socket, or all would take direct memory at once. */
-    private @Nullable NodeMessage nextOfNode() {
-        NodeMessage next = node.peek();
-        return next == null || (isOfLargeBatch(next) && !channel.isWritable()) ? null : node.poll();
+    private boolean drainNode() {
+        NodeMessage next;
+        // The parts of a large batch wait for the socket, or all would take direct memory at once.
+        while ((next = node.peek()) != null && (!isOfLargeBatch(next) || channel.isWritable())) {
+            int size = next.getSerializedSize();
+            if (!output.takes(size)) {
+                return true;
+            }
+            node.poll();
+            waitingBytes.addAndGet(-size);
+            if (isOfLargeBatch(next)) {
+                largeBytes.addAndGet(-size);
+            }
+            writer.plain(PeerLayout.KIND_NODE, next);
+            wrote = true;
+        }
+        return false;
+    }
+
+    private boolean drainGroups() {
+        QueuedMessage first;
+        for (int count = 0; channel.isWritable() && (first = groups.peek()) != null; count++) {
+            if (count == MESSAGES_PER_TURN || !output.takes(first.weight())) {
+                return true;
+            }
+            QueuedMessage next = groups.poll(); // a close may have released the first one
+            if (next != null) {
+                gone(next);
+                writer.group(next.group(), next.message(), next.bytes(), next.size());
+                wrote = true;
+            }
+        }
+        return false;
     }
 
     private boolean isOfLargeBatch(NodeMessage message) {

@@ -2,7 +2,7 @@ package io.hadron.server.peer;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Received and sent bytes. Written by one event loop; any thread may read. */
+/** Received and sent bytes. One event loop receives; any thread may send and read. */
 final class PeerTraffic {
     private final AtomicLong in = new AtomicLong();
     private final AtomicLong out = new AtomicLong();
@@ -12,7 +12,7 @@ final class PeerTraffic {
     }
 
     void sent(long bytes) {
-        out.setRelease(out.getPlain() + bytes);
+        out.addAndGet(bytes);
     }
 
     void add(PeerTraffic other) {

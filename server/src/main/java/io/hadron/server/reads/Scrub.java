@@ -2,7 +2,9 @@ package io.hadron.server.reads;
 
 import io.hadron.control.log.ReadResult.Damaged;
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.log.StoredRows;
 import io.hadron.storage.ReadOutcome;
+import io.hadron.storage.StateVisitor;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreClosedException;
 import java.nio.ByteBuffer;
@@ -20,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Slowly reads all committed batches of this node from disk. So damage is found even in batches
- * that no client reads, while other replicas can still repair it. One thread, which sleeps between
- * two passes and holds no memory then.
+ * Slowly reads all committed batches and rows of this node from disk. So damage is found even in
+ * batches that no client reads, while other replicas can still repair it. One thread, which sleeps
+ * between two passes and holds no memory then.
  */
 public final class Scrub implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrub.class);
@@ -94,6 +96,9 @@ public final class Scrub implements AutoCloseable {
             Span span = span(log);
             if (span != null) {
                 check(log, span);
+                if (!log.isCached()) {
+                    checkRows(log.group());
+                }
             }
         }
         buffer = ByteBuffer.allocate(0);
@@ -141,6 +146,34 @@ public final class Scrub implements AutoCloseable {
                     return; // the repair replaces the whole log
                 }
             }
+        }
+    }
+
+    /**
+     * Reads rows in pieces, since they may rest for months. The store checks what it reads, and
+     * halts the node at damage.
+     */
+    private void checkRows(long group) throws InterruptedException {
+        for (byte[] from = {StoredRows.FIRST_PREFIX}; from != null; ) {
+            StatePiece piece = new StatePiece();
+            store.forEachState(group, from, new byte[] {StoredRows.SECOND_PREFIX + 1}, piece);
+            pause(piece.bytes);
+            from = piece.next;
+        }
+    }
+
+    private static final class StatePiece implements StateVisitor {
+        int bytes;
+        byte @Nullable [] next;
+
+        @Override
+        public boolean visit(byte[] key, byte[] value) {
+            if (bytes >= CHUNK_BYTES) {
+                next = key;
+                return false;
+            }
+            bytes += key.length + value.length;
+            return true;
         }
     }
 

@@ -2,6 +2,7 @@ package io.hadron.server.shard;
 
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
+import io.hadron.server.network.SendRound;
 import io.hadron.storage.Store;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -27,6 +28,9 @@ public final class ShardThread extends Shard implements AutoCloseable {
 
     /** Number of finished actions; only the owner writes it. */
     private final AtomicLong progress = new AtomicLong();
+
+    /** The round of the owner. */
+    private @Nullable SendRound round;
 
     /** The timer that will wake the shard's thread. */
     private @Nullable ShardTimer awaited;
@@ -70,7 +74,11 @@ public final class ShardThread extends Shard implements AutoCloseable {
                 && !stopped
                 && inbox.isEmpty()
                 && owner.compareAndSet(null, Thread.currentThread())) {
-            runAsTurn(task);
+            // The round ends after the turn, so the shard is free again when answers arrive.
+            try (SendRound opened = SendRound.open()) {
+                round = opened;
+                runAsTurn(task);
+            }
         } else {
             execute(task);
         }
@@ -115,19 +123,29 @@ public final class ShardThread extends Shard implements AutoCloseable {
     @Override
     public void progressed() {
         progress.lazySet(progress.getPlain() + 1);
+        if (round != null && isTurnOfCaller()) {
+            round.handOverIfLate();
+        }
     }
 
     private void loop() {
         own();
         try {
             while (!stopped) {
-                if (!turn()) {
+                if (!turnAndSend()) {
                     rest();
                 }
             }
             tails().clear();
         } catch (Throwable defect) {
             onDefect.accept(defect);
+        }
+    }
+
+    private boolean turnAndSend() {
+        try (SendRound opened = SendRound.open()) {
+            round = opened;
+            return turn();
         }
     }
 

@@ -12,10 +12,15 @@ import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeState;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.wire.NodeGroup;
 import io.hadron.proto.wire.NodeGroupsRequest;
 import io.hadron.proto.wire.NodeGroupsResponse;
@@ -140,6 +145,22 @@ class StatusAnswersTest {
         assertThat(status(withoutTwo()).getNodesList())
                 .extracting(NodeStatus::getOnlyCopies)
                 .containsExactly(1, 0);
+    }
+
+    @Test
+    void aSetThatCanStillGrowIsUnderReplicated() {
+        assertThat(troublesOfTwoReplicas(3, ONE, TWO, new NodeId(3))).containsExactly("under-replicated");
+        assertThat(troublesOfTwoReplicas(2, ONE, TWO, new NodeId(3))).isEmpty();
+        assertThat(troublesOfTwoReplicas(3, ONE, TWO)).as("without a node for a third").isEmpty();
+    }
+
+    private static List<String> troublesOfTwoReplicas(int wanted, NodeId... nodes) {
+        List<StateEntry> entries = new ArrayList<>(StartedNodes.of(List.of(nodes)).entries());
+        entries.add(group(GROUP + 1, 0));
+        entries.add(new StateEntry.ObjectEntry(new SchemaObject.StreamInfo(ObjectMeta.created(new ObjectId(3), Labels.NONE, null, 0), QualifiedName.of("default", "orders"), StreamSpec.standard().withReplicas(wanted))));
+        var counts = status(MetadataState.load(entries, 9)).getGroups();
+        assertThat(counts.getUnderReplicated()).isEqualTo(counts.getTroublesCount());
+        return counts.getTroublesList().stream().map(trouble -> trouble.getState()).toList();
     }
 
     private static List<Integer> partitions(MetadataView view, String node, String role)

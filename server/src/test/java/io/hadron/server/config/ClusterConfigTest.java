@@ -19,6 +19,6 @@ class ClusterConfigTest {
     }
 
     private static ClusterConfig healAfter(String text) {
-        return new ClusterConfig("", "", List.of(), true, text, 1, 0);
+        return new ClusterConfig("", "", List.of(), true, text, 1, 0, "5m");
     }
 }

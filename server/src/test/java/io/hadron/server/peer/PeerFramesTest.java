@@ -145,7 +145,7 @@ class PeerFramesTest {
         PeerOutbox outbox = new PeerOutbox(channel, 1 << 20, () -> {});
         outbox.add(1, new PeerMessage.StateOffer(1, 1, 1, TermIndex.EMPTY, 1), List.of(huge));
         assertThat(released).hasValue(1);
-        assertThat(outbox.waitingBytes()).isZero();
+        assertThat(outbox.queuedBytes()).isZero();
         channel.close();
     }
 
@@ -215,7 +215,7 @@ class PeerFramesTest {
     /** What the writer makes of the items, each with its bytes in up to three parts. */
     private ByteBuf write(List<Item> items) {
         EmbeddedChannel channel = new EmbeddedChannel();
-        PeerFrameWriter writer = new PeerFrameWriter(channel);
+        PeerFrameWriter writer = new PeerFrameWriter(channel.alloc(), channel::write);
         for (Item item : items) {
             byte[] bytes = item.bytes().toByteArray();
             writer.group(item.group(), item.message(), parts(bytes), bytes.length);

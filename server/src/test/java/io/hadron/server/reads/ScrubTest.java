@@ -111,6 +111,23 @@ class ScrubTest {
         assertThat(defects).isEmpty();
     }
 
+    @Test
+    void eachRowIsReadOnce() throws Exception {
+        shard.start();
+        ReplicaLog log = follower(1, 0);
+        shard.execute(() -> {
+            for (byte key = 0; key < 7; key++) {
+                log.rows().put(new byte[] {key}, new byte[400_000]);
+            }
+        });
+        until(() -> log.rows().get(new byte[] {6}) != null);
+        try (shard;
+                Scrub scrub = new Scrub(store, () -> List.of(log), 1L << 40, 60_000)) {
+            scrub.pass();
+            assertThat(scrub.bytes()).isEqualTo(7 * 400_002);
+        }
+    }
+
     private static ByteBuffer pairAt(long offset) {
         BatchBuilder builder = new BatchBuilder(new BatchCodec()).begin(ByteBuffer.allocate(200));
         for (int i = 0; i < 2; i++) {

@@ -95,6 +95,8 @@ final class MemoryContent implements DiskView {
                         state.remove(delete.key());
                     }
                 }
+                case StoreOp.DeleteStateRange range ->
+                        state(range.group()).subMap(range.from(), range.to()).clear();
                 case StoreOp.ClearState clear -> states.remove(clear.group());
                 case StoreOp.TrimPrefix trim -> logOf(trim).trim(trim.newLowMark());
                 case StoreOp.TruncateSuffix cut -> logOf(cut).truncate(cut.newEnd());
@@ -134,6 +136,9 @@ final class MemoryContent implements DiskView {
                     new StoreOp.PutState(put.group(), put.key().clone(), put.value().clone());
             case StoreOp.DeleteState delete ->
                     new StoreOp.DeleteState(delete.group(), delete.key().clone());
+            case StoreOp.DeleteStateRange range ->
+                    new StoreOp.DeleteStateRange(
+                            range.group(), range.from().clone(), range.to().clone());
             case StoreOp.ClearState clear -> clear;
             case StoreOp.TrimPrefix trim -> trim;
             case StoreOp.TruncateSuffix cut -> cut;
@@ -177,7 +182,11 @@ final class MemoryContent implements DiskView {
                             yield null;
                         }
                         case StoreOp.Replace replace -> checkReplace(replace, limits);
-                        case StoreOp.DeleteState _, StoreOp.ClearState _, StoreOp.SetSize _ -> null;
+                        case StoreOp.DeleteState _,
+                                StoreOp.DeleteStateRange _,
+                                StoreOp.ClearState _,
+                                StoreOp.SetSize _ ->
+                                null;
                     };
         }
         return refusal;

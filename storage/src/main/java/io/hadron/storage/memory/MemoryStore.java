@@ -332,6 +332,28 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public void forEachState(long group, byte[] from, byte[] to, StateVisitor visitor) {
+        requireOpen();
+        if (Arrays.compareUnsigned(from, to) >= 0) {
+            return;
+        }
+        // No copy: writes wait for runPending(), and most visitors stop early.
+        for (Map.Entry<byte[], byte[]> entry :
+                disk.live().state(group).subMap(from, to).entrySet()) {
+            if (!visitor.visit(entry.getKey().clone(), entry.getValue().clone())) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public long stateBytes(long group) {
+        return disk.live().state(group).entrySet().stream()
+                .mapToLong(entry -> (long) entry.getKey().length + entry.getValue().length)
+                .sum();
+    }
+
+    @Override
     public OptionalLong offsetForTime(long group, long timestampMs, long endOffset) {
         requireOpen();
         MemoryLog log = disk.live().log(group);

@@ -12,28 +12,26 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 /**
- * Combines writes into one batch for the database, and updates the fields of their logs. A write
+ * Combines writes into the changes of one commit, and updates the fields of their logs. A write
  * that breaks a rule is removed again as a whole. Writer thread only.
  */
 final class BatchAssembler implements AutoCloseable {
-    private static final int SCRATCH_BYTES = 1 << 20;
 
     private final Engine engine;
     private final LogTable logs;
     private final PayloadWriter payloads;
     private final StorageLimits limits;
-    private final int reserved;
-    private final ByteBuffer key = ByteBuffer.allocateDirect(Keys.LOG_KEY_BYTES);
-    private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
+
+    private final ByteBuffer key = ByteBuffer.allocate(Keys.LOG_KEY_BYTES);
+    private final ByteBuffer scratch = ByteBuffer.allocate(PayloadPointer.BYTES);
     private final List<StoredLog> touchedByWrite = new ArrayList<>();
     private final List<StoredLog> touched = new ArrayList<>();
     private final List<StoredLog> appended = new ArrayList<>();
     private final List<StoredLog> dropped = new ArrayList<>();
-    private NativeScope scope = new NativeScope();
-    private WriteBatch batch;
+    private final List<Reclaimer.StateRange> deletedStates = new ArrayList<>();
+    private final Changes changes = new Changes();
     private long writeNumber;
     private long commitNumber;
     private long bytes;
@@ -47,22 +45,19 @@ final class BatchAssembler implements AutoCloseable {
      *
      * @param payloads writes the batches that the database only points to
      */
-    BatchAssembler(
-            Engine engine,
-            LogTable logs,
-            PayloadWriter payloads,
-            StorageLimits limits,
-            long commitBytes) {
+    BatchAssembler(Engine engine, LogTable logs, PayloadWriter payloads, StorageLimits limits) {
         this.engine = engine;
         this.logs = logs;
         this.payloads = payloads;
         this.limits = limits;
-        this.reserved = (int) Math.min(commitBytes + (1 << 20), 1 << 30);
-        this.batch = scope.own(new WriteBatch(reserved));
     }
 
-    WriteBatch batch() {
-        return batch;
+    Changes changes() {
+        return changes;
+    }
+
+    PayloadWriter payloads() {
+        return payloads;
     }
 
     /** The payload of the batch so far. */
@@ -120,21 +115,21 @@ final class BatchAssembler implements AutoCloseable {
         appended.clear();
         long bytesBefore = bytes;
         long pointedBefore = pointedBytes;
-        int placedBefore = payloads.count();
-        batch.setSavePoint();
+        int placedBefore = payloads.batches().size();
+        int sizeBefore = changes.size();
         WriteRefusal refusal = null;
         for (int i = 0; i < write.ops().size() && refusal == null; i++) {
             refusal = add(write.ops().get(i));
         }
         if (refusal != null) {
-            batch.rollbackToSavePoint();
+            changes.takeBack(sizeBefore);
             touchedByWrite.forEach(StoredLog::restore);
             bytes = bytesBefore;
             pointedBytes = pointedBefore;
             payloads.takeBack(placedBefore);
             return refusal;
         }
-        batch.popSavePoint();
+
         for (StoredLog log : touchedByWrite) {
             if (log.touch(commitNumber)) {
                 touched.add(log);
@@ -148,12 +143,17 @@ final class BatchAssembler implements AutoCloseable {
             case StoreOp.Append append -> append(append);
             case StoreOp.PutState put -> putState(put);
             case StoreOp.DeleteState delete -> {
-                batch.delete(engine.state(), Keys.state(delete.group(), delete.key()));
+                changes.delete(Changes.STATE, Keys.state(delete.group(), delete.key()));
+                yield null;
+            }
+            case StoreOp.DeleteStateRange range -> {
+                deleteStates(
+                        Keys.state(range.group(), range.from()),
+                        Keys.state(range.group(), range.to()));
                 yield null;
             }
             case StoreOp.ClearState clear -> {
-                batch.deleteRange(
-                        engine.state(), Keys.group(clear.group()), Keys.group(clear.group() + 1));
+                deleteStates(Keys.group(clear.group()), Keys.group(clear.group() + 1));
                 yield null;
             }
             case StoreOp.TrimPrefix trim -> trim(trim);
@@ -161,13 +161,13 @@ final class BatchAssembler implements AutoCloseable {
             case StoreOp.DropLog drop -> drop(drop);
             case StoreOp.Replace replace -> replace(replace);
             case StoreOp.SetSize size -> {
-                Replacement.setSize(engine, work(size.group()), size, batch);
+                Replacement.setSize(engine, work(size.group()), size, changes);
                 yield null;
             }
         };
     }
 
-    private @Nullable WriteRefusal append(StoreOp.Append op) throws RocksDBException, IOException {
+    private @Nullable WriteRefusal append(StoreOp.Append op) throws IOException {
         ByteBuffer payload = op.batch();
         int size = payload.remaining();
         StoredLog log = work(op.group());
@@ -211,7 +211,7 @@ final class BatchAssembler implements AutoCloseable {
         WriteRefusal refusal = replacement.prepare(limits);
         if (refusal == null) {
             replacement.write(
-                    batch,
+                    changes,
                     payloads,
                     (reused, payload) -> {
                         key.clear().put(reused).flip();
@@ -222,7 +222,7 @@ final class BatchAssembler implements AutoCloseable {
     }
 
     /** Stores a batch, or a pointer to it, under {@link #key}. */
-    private void putBatch(long group, ByteBuffer payload) throws RocksDBException, IOException {
+    private void putBatch(long group, ByteBuffer payload) throws IOException {
         int size = payload.remaining();
         if (size >= pointFrom) {
             long base = BatchFrame.baseOffset(payload, payload.position());
@@ -230,14 +230,14 @@ final class BatchAssembler implements AutoCloseable {
             putPointer(payloads.append(group, base, last, payload), payload);
             pointedBytes += size;
         } else {
-            putLog(payload, size);
+            changes.put(Changes.LOG, key.array(), payload);
         }
         bytes += size;
     }
 
-    private void putPointer(PayloadPointer pointer, ByteBuffer payload) throws RocksDBException {
+    private void putPointer(PayloadPointer pointer, ByteBuffer payload) {
         pointer.write(scratch, payload);
-        batch.put(engine.log(), key, scratch);
+        changes.put(Changes.LOG, key.array(), scratch);
     }
 
     /**
@@ -260,54 +260,40 @@ final class BatchAssembler implements AutoCloseable {
      * Deletes the batches of a log below its low mark. Never deletes an empty range: the database
      * counts that as a change, but forgets the number of the change when it is closed.
      */
-    void deleteTrimmed(long group) throws RocksDBException {
+    void deleteTrimmed(long group) {
         StoredLog log = logs.get(group);
         if (log != null && log.lowMark > 0) {
-            batch.deleteRange(
-                    engine.log(), Keys.logSeek(group, 0), Keys.logSeek(group, log.lowMark));
+            changes.deleteRange(
+                    Changes.LOG, Keys.logSeek(group, 0), Keys.logSeek(group, log.lowMark));
         }
     }
 
-    /** See {@link PayloadWriter#sealIfDead}. */
-    void sealDeadPayloads() throws IOException {
-        payloads.sealIfDead(logs);
-    }
-
     private boolean isThere(Relocation.MovedBatch moved) throws RocksDBException {
+        engine.backlog().catchUpLog(moved.group());
         byte[] value = engine.db().get(engine.log(), moved.key());
         return value != null
                 && PayloadPointer.is(value.length, value[0])
                 && PayloadPointer.read(ByteBuffer.wrap(value), 0).equals(moved.from());
     }
 
-    private void putLog(ByteBuffer payload, int size) throws RocksDBException {
-        if (payload.isDirect()) {
-            batch.put(engine.log(), key, payload.duplicate());
-        } else if (size <= SCRATCH_BYTES) {
-            scratch.clear().put(payload.duplicate()).flip();
-            batch.put(engine.log(), key, scratch);
-        } else {
-            byte[] keyBytes = new byte[Keys.LOG_KEY_BYTES];
-            key.get(keyBytes);
-            byte[] value = new byte[size];
-            payload.duplicate().get(value);
-            batch.put(engine.log(), keyBytes, value);
-        }
+    private void deleteStates(byte[] from, byte[] to) {
+        changes.deleteRange(Changes.STATE, from, to);
+        deletedStates.add(new Reclaimer.StateRange(from, to));
     }
 
-    private @Nullable WriteRefusal putState(StoreOp.PutState op) throws RocksDBException {
+    private @Nullable WriteRefusal putState(StoreOp.PutState op) {
         if (op.key().length > limits.maxStateKey() || op.value().length > limits.maxStateValue()) {
             return refuse(
                     Reason.TOO_LARGE,
                     op,
                     "state of " + op.key().length + " + " + op.value().length + " bytes");
         }
-        batch.put(engine.state(), Keys.state(op.group(), op.key()), op.value());
+        changes.put(Changes.STATE, Keys.state(op.group(), op.key()), op.value());
         bytes += op.key().length + op.value().length;
         return null;
     }
 
-    private @Nullable WriteRefusal trim(StoreOp.TrimPrefix op) throws RocksDBException {
+    private @Nullable WriteRefusal trim(StoreOp.TrimPrefix op) {
         StoredLog log = work(op.group());
         if (op.newLowMark() <= log.lowMark) {
             return null;
@@ -319,7 +305,7 @@ final class BatchAssembler implements AutoCloseable {
             log.lowMark = op.newLowMark();
             log.lowMoved = true;
         }
-        batch.put(engine.meta(), Keys.group(op.group()), log.row());
+        changes.put(Changes.META, Keys.group(op.group()), log.row());
         return null;
     }
 
@@ -328,16 +314,16 @@ final class BatchAssembler implements AutoCloseable {
         if (appended.contains(log)) {
             return refuse(Reason.BAD_CUT, op, "a truncation after an append in one write");
         }
-        return Truncation.add(engine, log, op, batch);
+        return Truncation.add(engine, log, op, changes);
     }
 
-    private @Nullable WriteRefusal drop(StoreOp.DropLog op) throws RocksDBException {
+    private @Nullable WriteRefusal drop(StoreOp.DropLog op) {
         StoredLog log = work(op.group());
         byte[] from = Keys.group(op.group());
         byte[] to = Keys.group(op.group() + 1);
-        batch.deleteRange(engine.log(), from, to);
-        batch.deleteRange(engine.state(), from, to);
-        batch.delete(engine.meta(), from);
+        changes.deleteRange(Changes.LOG, from, to);
+        deleteStates(from, to);
+        changes.delete(Changes.META, from);
         log.removedBytes += log.endPosition - log.deletedPosition;
         log.emptyAt(0);
         log.lowMoved = false;
@@ -352,14 +338,14 @@ final class BatchAssembler implements AutoCloseable {
      * The log of an operation. Saves its fields for a possible undo, and registers a new log in the
      * database.
      */
-    private StoredLog work(long group) throws RocksDBException {
+    private StoredLog work(long group) {
         StoredLog log = logs.getOrCreate(group);
         if (log.save(writeNumber)) {
             touchedByWrite.add(log);
         }
         if (!log.registered) {
             log.registered = true;
-            batch.put(engine.meta(), Keys.group(group), Keys.group(log.lowMark));
+            changes.put(Changes.META, Keys.group(group), Keys.group(log.lowMark));
         }
         return log;
     }
@@ -368,21 +354,22 @@ final class BatchAssembler implements AutoCloseable {
         return new WriteRefusal(reason, op.group(), detail);
     }
 
-    /** Prepares the next commit. Replaces the native batch if a huge write has enlarged it. */
+    /** Prepares the next commit. */
     void clear() {
         commitNumber++;
         touched.clear();
         dropped.clear();
-        if (bytes > 2L * reserved) {
-            scope.close();
-            scope = new NativeScope();
-            batch = scope.own(new WriteBatch(reserved));
-        } else {
-            batch.clear();
-        }
+        deletedStates.clear();
+        changes.clear();
+        payloads.takeBack(0);
         bytes = 0;
         pointedBytes = 0;
         pointFrom = Integer.MAX_VALUE;
+    }
+
+    /** The deleted ranges of states. Those of a refused write only bring a compaction forward. */
+    List<Reclaimer.StateRange> deletedStates() {
+        return deletedStates;
     }
 
     /** The logs that the batch deletes for good. */
@@ -392,6 +379,6 @@ final class BatchAssembler implements AutoCloseable {
 
     @Override
     public void close() {
-        scope.close();
+        changes.close();
     }
 }

@@ -17,25 +17,17 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteOptions;
 
 /**
  * The only thread that writes logs and states. It combines all queued writes into one group commit
  * with at most one sync, and completes them in order. The longer a sync takes, the more writes
  * share the next one.
- *
- * <p>If much data is queued, payloads go to a payload file with its own sync, in every {@link
- * SyncMode}, and the engine stores pointers. This costs less than writing all data twice, to the
- * write-ahead log and to tables.
  */
 final class CommitWriter {
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** A commit with more writes does not wait for another: it already shares its sync. */
     private static final int FOLLOWED_WRITES = 4;
-
-    private static final boolean ZERO_LOG =
-            !"false".equals(System.getProperty("hadron.storage.zero-log"));
 
     private record Taken(StoreWrite write, @Nullable WriteRefusal refusal, long bytes) {}
 
@@ -49,10 +41,8 @@ final class CommitWriter {
     private final PayloadPolicy policy;
     private final PayloadWriter payloads;
     private final BatchAssembler assembler;
-    private final WriteOptions options;
-
-    /** Null in the modes in which commits do not wait for a sync. */
-    private final @Nullable WalPreallocator preallocator;
+    private final RocksStore.OpenParts parts;
+    private volatile CommitLog commitLog;
 
     private final NativeScope scope = new NativeScope();
     private final WriteQueue queue;
@@ -68,41 +58,30 @@ final class CommitWriter {
 
     private volatile boolean stopping;
     private volatile boolean ended;
-    private volatile long writtenSequence;
+
     private final LongAdder commits = new LongAdder();
     private final LongAdder completed = new LongAdder();
     private final LongAdder bytesWritten = new LongAdder();
     private final LongAdder commitNanos = new LongAdder();
 
     CommitWriter(
-            Engine engine,
-            LogTable logs,
+            RocksStore.OpenParts parts,
             Reclaimer reclaimer,
-            StorageConfig config,
             StoreObserver observer,
             Faults faults) {
-        this.engine = engine;
-        this.logs = logs;
+        StorageConfig config = parts.config();
+        this.parts = parts;
+        this.engine = parts.engine();
+        this.logs = parts.logs();
         this.reclaimer = reclaimer;
         this.policy = engine.payloads().policy();
         this.observer = observer;
         this.faults = faults;
         this.sync = config.sync() == SyncMode.ALWAYS;
         this.commitBytes = config.memory().commit();
-        this.payloads =
-                scope.own(
-                        new PayloadWriter(
-                                engine.payloads(),
-                                DirectAccess.wanted(config),
-                                policy.fileBytes()));
-        this.assembler =
-                scope.own(new BatchAssembler(engine, logs, payloads, config.limits(), commitBytes));
-        this.options = scope.own(new WriteOptions().setSync(sync));
-        this.preallocator =
-                sync && ZERO_LOG
-                        ? new WalPreallocator(engine, new StoreFiles(config.dir()).database())
-                        : null;
-        this.writtenSequence = engine.db().getLatestSequenceNumber();
+        this.payloads = scope.own(new PayloadWriter(engine.payloads(), logs));
+        this.assembler = scope.own(new BatchAssembler(engine, logs, payloads, config.limits()));
+        this.commitLog = new WriteAheadLog(engine, payloads, sync, scope);
         this.thread = new Thread(this::run, "hadron-storage-writer");
         this.thread.setDaemon(true);
         this.queue =
@@ -112,8 +91,48 @@ final class CommitWriter {
                         () -> stopping || !internalWrites.isEmpty());
     }
 
-    void start() {
+    void start() throws IOException {
+        if (parts.journal() != null) {
+            commitLog = new Journal(engine, payloads, sync, parts.journal());
+        }
         thread.start();
+    }
+
+    /**
+     * Switches to the journal between two commits. Returns false if the writer stops before that.
+     */
+    boolean useJournal() throws RocksDBException, InterruptedException {
+        if (!(commitLog instanceof WriteAheadLog old)) {
+            return true;
+        }
+        engine.flushMemtables(); // leaves little for the flush that writes must wait for
+        InternalWrite change =
+                new InternalWrite() {
+                    @Override
+                    void addTo(BatchAssembler unused) {}
+
+                    @Override
+                    void afterCommit() throws RocksDBException, IOException {
+                        JournalPosition first = old.end();
+                        commitLog = new Journal(engine, payloads, sync, first);
+                        testify();
+                        IdentityFile.raiseFormat(parts.files().identity());
+                    }
+                };
+        submit(change);
+        return change.await();
+    }
+
+    /** In the weaker modes, files only grow: their size then tells a kill from lost pages. */
+    boolean reusesFiles() {
+        return sync && commitLog instanceof Journal;
+    }
+
+    /** Updates the witness. Any thread. */
+    synchronized void testify() throws IOException {
+        CommitLog now = commitLog;
+        long synced = now.synced();
+        parts.witness().write(sync ? synced : now.written(), synced);
     }
 
     void submit(StoreWrite write) {
@@ -151,6 +170,8 @@ final class CommitWriter {
         stopping = true;
         LockSupport.unpark(thread);
         thread.join();
+        ended = true; // also if the thread never began
+        endInternalWrites();
         scope.close();
     }
 
@@ -162,8 +183,9 @@ final class CommitWriter {
                 if (first == null && internalWrites.isEmpty()) {
                     return;
                 }
+                engine.backlog().committing(first != null);
                 assembler.point(
-                        queuedBytes.get() >= policy.commitBytes()
+                        commitLog.pointsWith(queuedBytes.get())
                                 ? policy.batchBytes()
                                 : Integer.MAX_VALUE);
                 if (first == null || !BatchAssembler.startsCommit(first)) {
@@ -176,6 +198,7 @@ final class CommitWriter {
             faults.report("write", e);
         } finally {
             ended = true;
+            internalWritesTaken.forEach(write -> write.end(false));
             endInternalWrites();
         }
     }
@@ -229,31 +252,42 @@ final class CommitWriter {
     }
 
     private void endInternalWrites() {
-        internalWritesTaken.forEach(InternalWrite::end);
         for (InternalWrite left = internalWrites.poll();
                 left != null;
                 left = internalWrites.poll()) {
-            left.end();
+            left.end(false);
         }
     }
 
     private void commit() throws RocksDBException, IOException {
         long start = System.nanoTime();
-        payloads.force(assembler.batch());
-        if (assembler.batch().count() > 0) {
-            engine.db().write(options, assembler.batch());
-            writtenSequence = engine.db().getLatestSequenceNumber();
+        payloads.addRows(assembler.changes());
+        assembler.touched().forEach(log -> log.shrinking = log.removedBytes > 0);
+        try {
+            commitLog.commit(assembler.changes());
+            publish();
+        } finally {
+            assembler.touched().forEach(log -> log.shrinking = false);
         }
-        publish();
-        long nanos = System.nanoTime() - start;
-        commits.increment();
-        bytesWritten.add(assembler.bytes());
-        commitNanos.add(nanos);
-        observer.committed(taken.size(), assembler.bytes(), nanos);
-        if (sync) {
-            observer.synced(nanos);
+        engine.backlog().committing(false);
+        if (!taken.isEmpty() || assembler.changes().size() > 0) {
+            count(System.nanoTime() - start);
         }
         faults.requireNone();
+        observer.completing(this::complete);
+        completed.add(taken.size());
+        engine.committed(assembler.storedBytes());
+        taken.clear();
+        assembler.clear();
+        commitLog.completed();
+        for (InternalWrite write : internalWritesTaken) {
+            write.afterCommit();
+            write.end(true);
+        }
+        internalWritesTaken.clear();
+    }
+
+    private void complete() {
         long payloadBytes = 0;
         for (Taken done : taken) {
             payloadBytes += done.bytes();
@@ -264,15 +298,16 @@ final class CommitWriter {
             }
         }
         queuedBytes.addAndGet(-payloadBytes);
-        internalWritesTaken.forEach(InternalWrite::end);
-        internalWritesTaken.clear();
-        completed.add(taken.size());
-        engine.committed(assembler.storedBytes());
-        if (preallocator != null && assembler.batch().count() > 0) {
-            preallocator.committed(assembler.batch().getDataSize());
+    }
+
+    private void count(long nanos) {
+        commits.increment();
+        bytesWritten.add(assembler.bytes());
+        commitNanos.add(nanos);
+        observer.committed(taken.size(), assembler.bytes(), nanos);
+        if (sync) {
+            observer.synced(nanos);
         }
-        taken.clear();
-        assembler.clear();
     }
 
     private void publish() throws RocksDBException {
@@ -283,6 +318,7 @@ final class CommitWriter {
             log.publish();
             reclaimer.changed(log);
         }
+        assembler.deletedStates().forEach(reclaimer::deleted);
         for (StoredLog log : assembler.dropped()) {
             if (!log.registered) {
                 logs.remove(log.group);
@@ -291,9 +327,8 @@ final class CommitWriter {
         }
     }
 
-    /** The sequence number of the engine after the last commit. */
-    long writtenSequence() {
-        return writtenSequence;
+    CommitLog commitLog() {
+        return commitLog;
     }
 
     long commits() {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A temporary picture of the database whose write-ahead log ends at a gap. The engine would replay
- * the changes behind the gap, so only this picture tells what a cut leaves. All other files are
- * links.
+ * A temporary picture of the database whose write-ahead log or manifest ends at a gap. The engine
+ * would replay the changes behind the gap, so only this picture tells what a cut leaves. All other
+ * files are links.
  */
 final class CutDatabase implements AutoCloseable {
     private final StoreFiles files;
@@ -19,21 +19,23 @@ final class CutDatabase implements AutoCloseable {
 
     CutDatabase(StoreFiles files) {
         this.files = files;
-        this.folder = files.dir().resolve(".rehearsal");
+        // The database may be a picture itself.
+        boolean nested = files.database().endsWith(".rehearsal");
+        this.folder = files.dir().resolve(nested ? ".rehearsal-2" : ".rehearsal");
     }
 
-    StoreFiles endingAt(LogTail.Gap gap) throws IOException {
+    StoreFiles endingAt(Path cut, long position) throws IOException {
         close(); // a crash may have left one
         Files.createDirectory(folder);
         List<Path> logs = LogTail.files(files.database());
         for (Path file : list(files.database())) {
             Path picture = folder.resolve(file.getFileName());
-            if (file.equals(gap.file())) {
+            if (file.equals(cut)) {
                 try (FileChannel copy =
                         FileChannel.open(Files.copy(file, picture), StandardOpenOption.WRITE)) {
-                    copy.truncate(gap.position());
+                    copy.truncate(position);
                 }
-            } else if (logs.indexOf(file) > logs.indexOf(gap.file())) {
+            } else if (logs.contains(cut) && logs.indexOf(file) > logs.indexOf(cut)) {
                 Files.createFile(picture);
             } else if (!file.getFileName().toString().startsWith("LOG")) {
                 Files.createSymbolicLink(picture, file.toAbsolutePath());

@@ -8,34 +8,24 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Cache;
-import org.rocksdb.ChecksumType;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBufferManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The open database with its options and its three column families. docs/internals/storage.md
- * explains the options. Three of them must not change: the recovery mode, no manual flush of the
- * write-ahead log, and no listeners.
- */
+/** The open database with its three column families, its backlog and its payload files. */
 final class Engine implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Engine.class);
-    private static final long MIB = 1L << 20;
 
     /** In this order: low marks and payload files, record batches, states. */
     private static final List<byte[]> FAMILIES =
@@ -43,6 +33,9 @@ final class Engine implements AutoCloseable {
                     RocksDB.DEFAULT_COLUMN_FAMILY,
                     "log".getBytes(US_ASCII),
                     "state".getBytes(US_ASCII));
+
+    /** The pace asks the database, which is too dear for each small commit. */
+    private static final long PACE_STEP_BYTES = 64 << 10;
 
     /** A key that never has a value. */
     private static final byte[] NOTHING = {0};
@@ -56,17 +49,23 @@ final class Engine implements AutoCloseable {
     /** Null in the modes in which commits do not wait for a sync. */
     private final @Nullable FlushPace pace;
 
+    private final Backlog backlog;
+    private volatile boolean stalled;
+    private long unpacedBytes;
+
+    private record Database(RocksDB db, List<ColumnFamilyHandle> families, Cache cache) {}
+
     private Engine(
             NativeScope scope,
-            List<ColumnFamilyHandle> families,
-            RocksDB db,
-            Cache cache,
+            Database database,
             PayloadFiles payloads,
-            @Nullable FlushPace pace) {
+            @Nullable FlushPace pace,
+            Faults faults) {
         this.scope = scope;
-        this.families = families;
-        this.db = db;
-        this.cache = cache;
+        this.families = database.families();
+        this.db = database.db();
+        this.cache = database.cache();
+        this.backlog = scope.own(new Backlog(new EngineBatch(db, families), faults));
         this.payloads = payloads;
         this.pace = pace;
     }
@@ -75,19 +74,22 @@ final class Engine implements AutoCloseable {
     enum Past {
         NONE,
         WHOLE,
+        /** The journal is replayed next. Compactions wait for {@link Engine#resumeCompactions}. */
+        BEHIND_JOURNAL,
         /** The end of the write-ahead log is torn and may be removed. */
         TORN
     }
 
     /** Opens or creates the database, and finds its payload files. */
-    static Engine open(StoreFiles files, StorageConfig config, PayloadPolicy policy, Past past)
+    static Engine open(
+            StoreFiles files, StorageConfig config, PayloadPolicy policy, Past past, Faults faults)
             throws RocksDBException, IOException {
         NativeLibrary.load();
         NativeScope scope = new NativeScope();
         try {
             long memory = config.memory().blockCache() + config.memory().memtables();
             Cache cache = scope.own(new LRUCache(memory, 2));
-            DBOptions options = scope.own(dbOptions(config, past));
+            DBOptions options = scope.own(EngineOptions.dbOptions(config, past));
             options.setWriteBufferManager(
                     scope.own(new WriteBufferManager(config.memory().memtables(), cache)));
             FlushPace pace =
@@ -97,19 +99,17 @@ final class Engine implements AutoCloseable {
             if (pace != null) {
                 options.setRateLimiter(pace.limiter());
             }
+            List<ColumnFamilyDescriptor> described = new ArrayList<>();
+            for (ColumnFamilyOptions family :
+                    List.of(
+                            scope.own(EngineOptions.small(cache, config)),
+                            scope.own(EngineOptions.log(cache, config)),
+                            scope.own(EngineOptions.state(cache, config, scope)))) {
+                family.setDisableAutoCompactions(past == Past.BEHIND_JOURNAL);
+                described.add(new ColumnFamilyDescriptor(FAMILIES.get(described.size()), family));
+            }
             List<ColumnFamilyHandle> families = new ArrayList<>();
-            RocksDB db =
-                    RocksDB.open(
-                            options,
-                            files.database().toString(),
-                            List.of(
-                                    new ColumnFamilyDescriptor(
-                                            FAMILIES.get(0), scope.own(small(cache))),
-                                    new ColumnFamilyDescriptor(
-                                            FAMILIES.get(1), scope.own(log(cache, config))),
-                                    new ColumnFamilyDescriptor(
-                                            FAMILIES.get(2), scope.own(state(cache, config)))),
-                            families);
+            RocksDB db = RocksDB.open(options, files.database().toString(), described, families);
             scope.own(db);
             families.forEach(scope::own);
             PayloadFiles payloads =
@@ -118,7 +118,7 @@ final class Engine implements AutoCloseable {
                             new PayloadTable(db, families.get(0)),
                             policy,
                             DirectAccess.wanted(config));
-            return new Engine(scope, families, db, cache, payloads, pace);
+            return new Engine(scope, new Database(db, families, cache), payloads, pace, faults);
         } catch (RocksDBException | IOException | RuntimeException e) {
             scope.close();
             throw e;
@@ -152,6 +152,11 @@ final class Engine implements AutoCloseable {
                 (db, families) -> db.getLongProperty("rocksdb.min-log-number-to-keep"));
     }
 
+    /** The files that the manifest names. Changes nothing. */
+    static List<String> liveFiles(StoreFiles files) throws RocksDBException, IOException {
+        return readOnly(files, Past.TORN, (db, families) -> db.getLiveFiles(false).files);
+    }
+
     /** The last change and the logs that {@link #open} will find. */
     record Rehearsed(long lastChange, LogTable logs) {}
 
@@ -161,6 +166,23 @@ final class Engine implements AutoCloseable {
      */
     static Rehearsed rehearse(StoreFiles files, PayloadPolicy policy, Past past)
             throws RocksDBException, IOException {
+        return inspect(
+                files,
+                policy,
+                past,
+                engine ->
+                        new Rehearsed(
+                                engine.db().getLatestSequenceNumber(), LogTable.recover(engine)));
+    }
+
+    interface Inspection<T> {
+        T of(Engine engine) throws RocksDBException, IOException;
+    }
+
+    /** Opens the database for reading only, and checks its payload files. */
+    static <T> T inspect(
+            StoreFiles files, PayloadPolicy policy, Past past, Inspection<T> inspection)
+            throws RocksDBException, IOException {
         return readOnly(
                 files,
                 past,
@@ -169,18 +191,11 @@ final class Engine implements AutoCloseable {
                     try (NativeScope scope = new NativeScope();
                             PayloadFiles payloads =
                                     PayloadFiles.recover(files.payloads(), table, policy, false)) {
-                        Cache unused = scope.own(new LRUCache(0));
-                        Engine engine = new Engine(scope, families, db, unused, payloads, null);
-                        return new Rehearsed(
-                                db.getLatestSequenceNumber(), LogTable.recover(engine));
+                        Database database = new Database(db, families, scope.own(new LRUCache(0)));
+                        return inspection.of(
+                                new Engine(scope, database, payloads, null, new Faults(_ -> {})));
                     }
                 });
-    }
-
-    private static WALRecoveryMode recoveryMode(Past past) {
-        return past == Past.TORN
-                ? WALRecoveryMode.PointInTimeRecovery
-                : WALRecoveryMode.TolerateCorruptedTailRecords;
     }
 
     private interface Question<T> {
@@ -191,8 +206,8 @@ final class Engine implements AutoCloseable {
             throws RocksDBException, IOException {
         NativeLibrary.load();
         try (NativeScope scope = new NativeScope()) {
-            DBOptions options = scope.own(trackingLogs());
-            options.setWalRecoveryMode(recoveryMode(past))
+            DBOptions options = scope.own(EngineOptions.trackingLogs());
+            options.setWalRecoveryMode(EngineOptions.recoveryMode(past))
                     .setMaxOpenFiles(512)
                     .setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
             List<ColumnFamilyDescriptor> described = new ArrayList<>();
@@ -240,8 +255,10 @@ final class Engine implements AutoCloseable {
 
     /** Records the size of a commit in the database. Writer thread. */
     void committed(long bytes) throws RocksDBException {
-        if (pace != null) {
-            pace.committed(bytes, this::memtablesWait);
+        unpacedBytes += bytes;
+        if (pace != null && unpacedBytes >= PACE_STEP_BYTES) {
+            pace.committed(unpacedBytes, this::memtablesWait);
+            unpacedBytes = 0;
         }
     }
 
@@ -252,29 +269,84 @@ final class Engine implements AutoCloseable {
     void flush() throws RocksDBException {
         liftPace();
         db.flushWal(true);
-        flushMemtables();
+        emptyMemtables();
         db.flushWal(true);
     }
 
-    /** Writes all memtables to tables, so that old files of the write-ahead log can be deleted. */
+    /**
+     * Writes the backlog and all memtables to tables. A flush must never name only some families.
+     */
     void flushMemtables() throws RocksDBException {
+        JournalPosition position = backlog.apply();
         try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
-            db.flush(wait, families);
+            // With atomic flushes, the call may return when only an earlier flush has ended.
+            do {
+                db.flush(wait, families);
+            } while (position != null && JournalPosition.read(this).commit() < position.commit());
         }
+    }
+
+    /** Flushes until the memtables are empty. Nothing may write meanwhile. */
+    void emptyMemtables() throws RocksDBException {
+        do {
+            flushMemtables();
+        } while (db.getAggregatedLongProperty("rocksdb.num-immutable-mem-table") > 0);
     }
 
     /**
      * Flushes before closing. Makes sure that the last change is in a table: the number of the last
      * change would otherwise be lost with the write-ahead log.
+     *
+     * @return the number for the witness
      */
-    void settle() throws RocksDBException {
+    long settle() throws RocksDBException {
+        JournalPosition position = backlog.apply();
+        if (position != null) {
+            flushMemtables();
+            return position.commit();
+        }
         db.delete(meta(), NOTHING);
         flush();
+        return db.getLatestSequenceNumber();
     }
 
-    /** A number that changes with each new memtable, and so with each new write-ahead log. */
-    long memtableVersion() throws RocksDBException {
-        return db.getAggregatedLongProperty("rocksdb.current-super-version-number");
+    Backlog backlog() {
+        return backlog;
+    }
+
+    EngineBatch newBatch() {
+        return new EngineBatch(db, families);
+    }
+
+    /** Makes all commits so far durable without the files of the journal. */
+    void checkpoint() throws RocksDBException {
+        JournalPosition position = backlog.apply();
+        if (position == null) {
+            db.flushWal(true);
+        } else {
+            flushMemtables();
+            payloads.checkpointed(position);
+        }
+    }
+
+    /**
+     * A compaction that met damage during the replay would refuse a store that has changed already.
+     */
+    void resumeCompactions() throws RocksDBException {
+        db.enableAutoCompaction(families);
+    }
+
+    /** Asks the database whether it slows down or blocks writes. */
+    boolean checkStall() throws RocksDBException {
+        stalled =
+                db.getLongProperty(log(), "rocksdb.is-write-stopped") > 0
+                        || db.getLongProperty(log(), "rocksdb.actual-delayed-write-rate") > 0;
+        return stalled;
+    }
+
+    /** The last result of {@link #checkStall}. */
+    boolean isStalled() {
+        return stalled;
     }
 
     long memoryBytes() throws RocksDBException {
@@ -299,84 +371,9 @@ final class Engine implements AutoCloseable {
         return db.getLongProperty(log(), "rocksdb.num-immutable-mem-table") > 1;
     }
 
-    private void liftPace() {
+    void liftPace() {
         if (pace != null) {
             pace.lift();
         }
-    }
-
-    /** Without this option, a read-only opening crashes if the manifest names a log file. */
-    private static DBOptions trackingLogs() {
-        Properties verify = new Properties();
-        verify.setProperty("track_and_verify_wals_in_manifest", "true");
-        return DBOptions.getDBOptionsFromProps(verify);
-    }
-
-    private static DBOptions dbOptions(StorageConfig config, Past past) {
-        boolean create = past == Past.NONE;
-        return trackingLogs()
-                .setCreateIfMissing(create)
-                .setCreateMissingColumnFamilies(create)
-                .setErrorIfExists(create)
-                .setParanoidChecks(true)
-                .setWalRecoveryMode(recoveryMode(past))
-                .setManualWalFlush(false)
-                .setRecycleLogFileNum(0)
-                .setMaxTotalWalSize(Math.max(2 * config.memory().memtables(), 8 * MIB))
-                .setBytesPerSync(MIB)
-                .setUseDirectIoForFlushAndCompaction(DirectAccess.wanted(config))
-                .setMaxBackgroundJobs(2)
-                .setMaxOpenFiles(config.memory().openFiles())
-                // With a single writer thread, the optimizations for concurrent writers only cost
-                // time.
-                .setAllowConcurrentMemtableWrite(false)
-                .setEnableWriteThreadAdaptiveYield(false)
-                .setAvoidUnnecessaryBlockingIO(true)
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-                .setKeepLogFileNum(3)
-                .setMaxLogFileSize(4 * MIB)
-                .setStatsDumpPeriodSec(0)
-                .setStatsPersistPeriodSec(0);
-    }
-
-    /** Payloads go to blob files when a memtable is flushed, so compactions move only keys. */
-    private static ColumnFamilyOptions log(Cache cache, StorageConfig config) {
-        return new ColumnFamilyOptions()
-                .setWriteBufferSize(Math.max(config.memory().memtables() / 2, MIB / 2))
-                .setMaxWriteBufferNumber(4)
-                .setEnableBlobFiles(true)
-                .setMinBlobSize(1024)
-                .setBlobFileSize(64 * MIB)
-                .setEnableBlobGarbageCollection(false)
-                .setCompressionType(CompressionType.NO_COMPRESSION)
-                .setLevelCompactionDynamicLevelBytes(true)
-                .useFixedLengthPrefixExtractor(Keys.GROUP_BYTES)
-                .setTableFormatConfig(tables(cache));
-    }
-
-    private static ColumnFamilyOptions state(Cache cache, StorageConfig config) {
-        return new ColumnFamilyOptions()
-                .setWriteBufferSize(Math.max(config.memory().memtables() / 4, MIB / 2))
-                .setMaxWriteBufferNumber(3)
-                .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setLevelCompactionDynamicLevelBytes(true)
-                .useFixedLengthPrefixExtractor(Keys.GROUP_BYTES)
-                .setTableFormatConfig(tables(cache));
-    }
-
-    private static ColumnFamilyOptions small(Cache cache) {
-        return new ColumnFamilyOptions()
-                .setWriteBufferSize(MIB)
-                .setCompressionType(CompressionType.NO_COMPRESSION)
-                .setTableFormatConfig(tables(cache));
-    }
-
-    private static BlockBasedTableConfig tables(Cache cache) {
-        return new BlockBasedTableConfig()
-                .setBlockCache(cache)
-                .setBlockSize(16 * 1024)
-                .setCacheIndexAndFilterBlocks(true)
-                .setPinL0FilterAndIndexBlocksInCache(true)
-                .setChecksumType(ChecksumType.kXXH3);
     }
 }

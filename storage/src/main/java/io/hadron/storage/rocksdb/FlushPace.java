@@ -7,9 +7,9 @@ import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDBException;
 
 /**
- * Limits the speed of memtable flushes. At full speed, a flush delays every sync of the write-ahead
- * log by tens of milliseconds. Flushes therefore get about twice the rate of incoming data, which
- * is enough to finish before the next flush. The limit is lifted while memtables queue up.
+ * Limits the speed of memtable flushes. At full speed, a flush delays every sync of a commit by
+ * tens of milliseconds. Flushes therefore get about twice the rate of incoming data, which is
+ * enough to finish before the next flush. The limit is lifted while memtables queue up.
  *
  * <p>Used by the thread of the {@link CommitWriter}; any thread may call {@link #lift()}.
  */

@@ -20,11 +20,11 @@ import java.util.zip.CRC32C;
  * it.
  */
 record IdentityFile(int format, StoreIdentity identity, String bootId, SyncMode sync) {
-    /**
-     * The present format. Since format 2 the database may point to payload files, which older
-     * versions do not know.
-     */
-    static final int FORMAT = 2;
+    /** Since format 2, the database may point to payload files. New stores begin with it. */
+    static final int WITHOUT_JOURNAL = 2;
+
+    /** The newest format. It has a journal, which older versions would ignore. */
+    static final int FORMAT = 3;
 
     private static final String CHECKSUM = "checksum=";
 
@@ -53,6 +53,12 @@ record IdentityFile(int format, StoreIdentity identity, String bootId, SyncMode 
                         + sync.name().toLowerCase(Locale.ROOT)
                         + "\n";
         DurableFile.replace(file, (lines + CHECKSUM + checksum(lines) + "\n").getBytes(UTF_8));
+    }
+
+    /** Marks the store as one with a journal. */
+    static void raiseFormat(Path file) throws IOException {
+        IdentityFile known = read(file);
+        new IdentityFile(FORMAT, known.identity, known.bootId, known.sync).write(file);
     }
 
     static IdentityFile read(Path file) throws IOException {

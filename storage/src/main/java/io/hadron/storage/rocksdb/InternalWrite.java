@@ -10,16 +10,23 @@ import org.rocksdb.RocksDBException;
  */
 abstract class InternalWrite {
     private final CountDownLatch done = new CountDownLatch(1);
+    private boolean committed;
 
     /** Adds the work to a commit. Called on the writer thread. */
     abstract void addTo(BatchAssembler assembler) throws RocksDBException, IOException;
 
-    /** Ends the wait. The work is committed, or the writer has stopped. */
-    final void end() {
+    /** Called on the writer thread after the commit, and before the next one begins. */
+    void afterCommit() throws RocksDBException, IOException {}
+
+    /** Ends the wait. */
+    final void end(boolean committed) {
+        this.committed = committed;
         done.countDown();
     }
 
-    final void await() throws InterruptedException {
+    /** Returns false if the writer has stopped before the work was committed. */
+    final boolean await() throws InterruptedException {
         done.await();
+        return committed;
     }
 }

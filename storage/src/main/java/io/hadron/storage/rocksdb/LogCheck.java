@@ -71,8 +71,18 @@ record LogCheck(Engine.Past past, boolean machineDied, LogTail.@Nullable Gap gap
             return Engine.rehearse(files, payloads, past);
         }
         try (CutDatabase cut = new CutDatabase(files)) {
-            return Engine.rehearse(cut.endingAt(gap), payloads, past);
+            return Engine.rehearse(cut.endingAt(gap.file(), gap.position()), payloads, past);
         }
+    }
+
+    /** Transfers the result for a {@link CutDatabase} to the real files. */
+    LogCheck in(Path database) {
+        if (gap == null) {
+            return this;
+        }
+        Path file = database.resolve(gap.file().getFileName());
+        return new LogCheck(
+                past, machineDied, new LogTail.Gap(gap.lastChange(), file, gap.position()));
     }
 
     /** Keeps the files of a log that has lost changes: whole batches may follow the loss. */

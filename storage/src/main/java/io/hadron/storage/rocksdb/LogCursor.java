@@ -73,7 +73,7 @@ final class LogCursor implements AutoCloseable {
 
     /**
      * A cursor for a range of logs, which {@link #in} selects one by one. A new iterator costs more
-     * than a seek.
+     * than a seek. The {@link Backlog} must be empty.
      */
     static LogCursor ofLogs(Engine engine, long first, long last, Reads reads) {
         return new LogCursor(
@@ -88,6 +88,7 @@ final class LogCursor implements AutoCloseable {
         this.engine = engine;
         this.group = group;
         this.reads = reads;
+        engine.backlog().catchUpLog(group);
         lowerBound = scope.own(new Slice(from));
         upperBound = scope.own(new Slice(before));
         checked = iterator(true);
@@ -237,6 +238,11 @@ final class LogCursor implements AutoCloseable {
             payloads.read(PayloadPointer.read(valueView, 0), target);
         } catch (IOException e) {
             throw new RocksDBException("the payload cannot be read: " + e.getMessage());
+        }
+        // The checksum does not cover the first fields, and a reused file has other whole batches.
+        if (!target.slice(target.position(), PayloadPointer.HEAD_BYTES).equals(pointedHead)) {
+            throw new RocksDBException(
+                    "the header of the batch differs from its copy in the database");
         }
     }
 

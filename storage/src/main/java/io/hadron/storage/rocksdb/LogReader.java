@@ -4,12 +4,15 @@ import io.hadron.storage.BatchFrame;
 import io.hadron.storage.LogBounds;
 import io.hadron.storage.ReadOutcome;
 import java.nio.ByteBuffer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** Copies complete batches from the store, and checks them. */
 final class LogReader {
+    private static final long RETRY_NANOS = 100_000;
+
     private final Engine engine;
     private final PayloadSource payloads;
 
@@ -32,6 +35,10 @@ final class LogReader {
             ReadOutcome outcome = copy(log.group, fromOffset, limit, target);
             if (outcome instanceof ReadOutcome.EndOfLog) {
                 return new ReadOutcome.EndOfLog(bounds.end());
+            }
+            if (outcome instanceof ReadOutcome.Corrupt && log.shrinking) {
+                LockSupport.parkNanos(RETRY_NANOS);
+                continue;
             }
             // The log may have been truncated in the meantime, or its batches may have moved to
             // another file. A missing batch is damage only if neither has happened.

@@ -4,6 +4,7 @@ import io.hadron.storage.StoreClosedException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,13 +23,25 @@ final class LogTable {
     private final ConcurrentHashMap<Long, StoredLog> logs = new ConcurrentHashMap<>();
 
     static LogTable recover(Engine engine) throws RocksDBException {
+        return new LogTable().refreshed(engine, Set.of());
+    }
+
+    /** The logs of the database. Takes those that have not changed from this table. */
+    LogTable refreshed(Engine engine, Set<Long> changed) throws RocksDBException {
+        LogTable table = new LogTable();
         List<StoredLog> found = new ArrayList<>();
         try (NativeScope scope = new NativeScope()) {
             ReadOptions options = scope.own(new ReadOptions().setVerifyChecksums(true));
             RocksIterator it = scope.own(engine.db().newIterator(engine.meta(), options));
             // The rows about payload files follow after all low marks.
             for (it.seekToFirst(); it.isValid() && !PayloadRow.isKey(it.key()); it.next()) {
-                StoredLog log = new StoredLog(ByteBuffer.wrap(it.key()).getLong());
+                long group = ByteBuffer.wrap(it.key()).getLong();
+                StoredLog known = logs.get(group);
+                if (known != null && !changed.contains(group)) {
+                    table.logs.put(group, known);
+                    continue;
+                }
+                StoredLog log = new StoredLog(group);
                 log.registered = true;
                 ByteBuffer row = ByteBuffer.wrap(it.value());
                 log.emptyAt(row.getLong());
@@ -38,7 +51,6 @@ final class LogTable {
             it.status();
         }
         findBounds(engine, found);
-        LogTable table = new LogTable();
         found.forEach(log -> table.logs.put(log.group, log));
         return table;
     }

@@ -28,15 +28,13 @@ final class LogTail {
     private static final String SUFFIX = ".log";
     private static final Pattern NAME = Pattern.compile("[0-9]{6,18}\\.log");
     static final int BLOCK = 32 << 10;
-    private static final int HEADER = 7;
+    static final int HEADER = 7;
     private static final int BATCH_HEADER = 12;
     private static final int CRC_MASK = 0xa282ead8;
-    private static final int FULL = 1;
+    static final int FULL = 1;
     private static final int FIRST = 2;
     private static final int MIDDLE = 3;
-    private static final int LAST = 4;
-
-    private final CRC32C crc = new CRC32C();
+    static final int LAST = 4;
 
     /** The start of the last batch. It may be spread over two records. */
     private final ByteBuffer header =
@@ -156,7 +154,8 @@ final class LogTail {
 
     /**
      * Returns true if zeros replace the end of the last batch. A kill leaves such a tail in a file
-     * with {@link WalPreallocator}. In other files, such a tail means that the disk has lost data.
+     * that an older build has extended with zeros. In other files, such a tail means that the disk
+     * has lost data.
      */
     boolean endsInZeros() {
         return torn && zeroed && !continued;
@@ -259,8 +258,8 @@ final class LogTail {
         zeroed = zeros;
     }
 
-    private boolean isWhole(ByteBuffer block, int at, int length) {
-        crc.reset();
+    static boolean isWhole(ByteBuffer block, int at, int length) {
+        CRC32C crc = new CRC32C();
         crc.update(block.slice(at + 6, 1 + length));
         int value = (int) crc.getValue();
         return block.getInt(at) == ((value >>> 15) | (value << 17)) + CRC_MASK;

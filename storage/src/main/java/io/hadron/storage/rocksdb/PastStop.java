@@ -107,7 +107,7 @@ record PastStop(How how, SyncMode mode, Witness.Testimony before, boolean vague)
                         + expected
                         + " had been "
                         + (machineDied() ? "synced" : "written")
-                        + ": a write-ahead log was cut or is missing, or the directory is an old copy");
+                        + ": the journal or a write-ahead log was cut or is missing, or the directory is an old copy");
     }
 
     /** Logs the changes that a crash of the machine may have lost. */

@@ -1,6 +1,10 @@
 package io.hadron.storage.rocksdb;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A payload file.
@@ -13,6 +17,16 @@ record PayloadFile(long number, long end) {
 
     static Path path(Path dir, long number) {
         return dir.resolve(String.format("%016x", number) + SUFFIX);
+    }
+
+    /** The payload files in a directory, in no particular order. */
+    static List<Path> list(Path dir) throws IOException {
+        if (!Files.isDirectory(dir)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(dir)) {
+            return files.filter(file -> number(file) >= 0 && !Files.isDirectory(file)).toList();
+        }
     }
 
     /** The number in the name of a payload file, or -1 for other files. */

@@ -3,19 +3,26 @@ package io.hadron.storage.rocksdb;
 import io.hadron.storage.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * The files with the payloads of large commits, in the order of their creation. A batch is written
- * there once, and the database holds a pointer to it. Any thread.
+ * The files with the journal and the large batches, in the order of their creation. A batch is
+ * written there once, and the database holds a pointer to it. Any thread.
  *
  * <p>The order of writes is essential: a payload is on the disk before its pointer, and the
  * deletion of a pointer is on the disk before the payload is deleted.
@@ -28,26 +35,38 @@ final class PayloadFiles implements AutoCloseable {
     private final PayloadPolicy policy;
 
     /** Finished files, by number. */
-    private final NavigableMap<Long, PayloadFile> sealed;
+    private final NavigableMap<Long, PayloadFile> sealed = new ConcurrentSkipListMap<>();
+
+    private final AtomicLong sealedBytes = new AtomicLong();
+
+    /** The finished files up to this number have no bytes after their end. */
+    private long cutUpTo;
+
+    private volatile @Nullable OutputFile present;
+
+    /** The file in which a replay would begin; 0 without a journal. */
+    private final AtomicLong checkpoint = new AtomicLong();
+
+    private volatile LongConsumer onSealed = _ -> {};
+    private final SpareFiles spares;
+    private final boolean directWrites;
+    private final LongAdder writtenBytes = new LongAdder();
+    private final LongAdder syncs = new LongAdder();
 
     /** The number of the next file. */
-    private long nextNumber;
+    private long nextNumber = 1;
 
     private final AtomicLong drops = new AtomicLong();
 
     private final PayloadReads cached;
     private final PayloadReads direct;
 
-    private PayloadFiles(
-            Path dir,
-            PayloadTable table,
-            PayloadPolicy policy,
-            boolean direct,
-            NavigableMap<Long, PayloadFile> sealed) {
+    private PayloadFiles(Path dir, PayloadTable table, PayloadPolicy policy, boolean direct) {
         this.dir = dir;
         this.table = table;
         this.policy = policy;
-        this.sealed = sealed;
+        this.spares = new SpareFiles(dir);
+        this.directWrites = direct;
         this.cached = new PayloadReads(dir, false, policy.openFiles());
         this.direct = new PayloadReads(dir, direct, policy.openFiles());
     }
@@ -60,12 +79,24 @@ final class PayloadFiles implements AutoCloseable {
      */
     static PayloadFiles recover(Path dir, PayloadTable table, PayloadPolicy policy, boolean direct)
             throws RocksDBException, IOException {
-        NavigableMap<Long, PayloadFile> files = new ConcurrentSkipListMap<>();
-        table.forEach(row ->
-                files.merge(
-                        row.file(),
-                        new PayloadFile(row.file(), row.end()),
-                        (a, b) -> a.end() >= b.end() ? a : b));
+        PayloadFiles found = new PayloadFiles(dir, table, policy, direct);
+        found.findFrom(0);
+        for (Path path : PayloadFile.list(dir)) {
+            found.numberAfter(PayloadFile.number(path));
+        }
+        return found;
+    }
+
+    /** Finds the files from a number on in the database. Only before the first write. */
+    void findFrom(long first) throws RocksDBException, IOException {
+        Map<Long, PayloadFile> files = new TreeMap<>();
+        table.forEachFrom(
+                first,
+                row ->
+                        files.merge(
+                                row.file(),
+                                new PayloadFile(row.file(), row.end()),
+                                (a, b) -> a.end() >= b.end() ? a : b));
         for (PayloadFile file : files.values()) {
             Path path = PayloadFile.path(dir, file.number());
             long size = Files.exists(path) ? Files.size(path) : -1;
@@ -81,65 +112,126 @@ final class PayloadFiles implements AutoCloseable {
                                         + file.end());
             }
         }
-        PayloadFiles found = new PayloadFiles(dir, table, policy, direct, files);
-        found.nextNumber = 1;
-        for (Path path : found.list()) {
-            found.nextNumber = Math.max(found.nextNumber, PayloadFile.number(path) + 1);
-        }
-        return found;
+        sealed.putAll(files);
+        sealedBytes.set(sealed.values().stream().mapToLong(PayloadFile::end).sum());
     }
 
-    private List<Path> list() throws IOException {
-        if (!Files.isDirectory(dir)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(dir)) {
-            return files.filter(file -> PayloadFile.number(file) >= 0 && !Files.isDirectory(file))
-                    .toList();
-        }
+    /** Gives new files higher numbers than this one. */
+    void numberAfter(long used) {
+        nextNumber = Math.max(nextNumber, used + 1);
     }
 
-    /**
-     * Deletes files without pointers, which a crash can leave behind. Must run before the first
-     * write.
-     */
+    /** Deletes the files that an earlier process has left. Must run before the first write. */
     void deleteOrphans() throws IOException {
         for (Path path : orphans()) {
             Files.delete(path);
         }
     }
 
-    /** The files without pointers. Valid only before the first write. */
+    /**
+     * The files that neither a pointer nor the journal needs. Valid only before the first write.
+     */
     List<Path> orphans() throws IOException {
-        return list().stream()
+        return PayloadFile.list(dir).stream()
                 .filter(path -> !sealed.containsKey(PayloadFile.number(path)))
+                .filter(path -> PayloadFile.number(path) != checkpoint.get())
                 .toList();
     }
 
     /**
-     * Prepares the directory for the next file.
+     * Makes the next file, durably, and returns its number.
      *
-     * @return the number of the next file
+     * @param reuse whether it may be a spare file
      */
-    long create() throws IOException {
-        Files.createDirectories(dir);
-        // Sync every time: the process that created the directory may have crashed before its sync.
-        DurableFile.syncFolder(dir);
+    long create(boolean reuse) throws IOException {
+        if (present == null) {
+            Files.createDirectories(dir);
+            // The process that created the directory may have crashed before its sync.
+            DurableFile.syncFolder(dir);
+        }
+        Path path = path(nextNumber);
+        if (!reuse || !spares.moveTo(path)) {
+            try (FileChannel empty =
+                    FileChannel.open(
+                            path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                empty.force(true);
+            }
+        }
+        DurableFile.syncFolder(path);
         return nextNumber++;
+    }
+
+    OutputFile openForWrites(long number, NativeBuffer buffer) throws IOException {
+        OutputFile file = new OutputFile(path(number), directWrites, buffer);
+        present = file;
+        return file;
     }
 
     Path path(long number) {
         return PayloadFile.path(dir, number);
     }
 
-    /** Records that a file is finished. */
-    void seal(PayloadFile file) {
+    /** Records that a file is finished. The database must have all its rows. */
+    void seal(PayloadFile file, long wantedBytes) {
         sealed.put(file.number(), file);
+        sealedBytes.addAndGet(file.end());
+        onSealed.accept(file.end() - wantedBytes);
+    }
+
+    /** Sets the listener that gets the dead bytes of each finished file. */
+    void onSealed(LongConsumer listener) {
+        onSealed = listener;
     }
 
     /** All finished files, oldest first. */
     List<PayloadFile> sealed() {
         return new ArrayList<>(sealed.values());
+    }
+
+    boolean has(PayloadFile file) {
+        return sealed.containsKey(file.number());
+    }
+
+    long sealedBytes() {
+        return sealedBytes.get();
+    }
+
+    /** Records that the tables have all commits before a position. */
+    void checkpointed(JournalPosition position) {
+        checkpoint.accumulateAndGet(position.file(), Math::max);
+    }
+
+    /** The number of finished files that a replay would read. */
+    int afterCheckpoint() {
+        long first = checkpoint.get();
+        return first == 0 ? 0 : sealed.tailMap(first).size();
+    }
+
+    /** Removes the zeros and the deleted data after the end of finished files. One thread. */
+    void cutTails() {
+        for (PayloadFile file : sealed.tailMap(cutUpTo, false).values()) {
+            SlowDeletion.cut(
+                    path(file.number()),
+                    Math.ceilDiv(file.end(), DirectAccess.BLOCK) * DirectAccess.BLOCK);
+            cutUpTo = file.number();
+        }
+    }
+
+    void countWrite(long bytes, boolean synced) {
+        writtenBytes.add(bytes);
+        syncs.add(synced ? 1 : 0);
+    }
+
+    long writtenBytes() {
+        return writtenBytes.sum();
+    }
+
+    long syncs() {
+        return syncs.sum();
+    }
+
+    SpareFiles spares() {
+        return spares;
     }
 
     PayloadPolicy policy() {
@@ -159,15 +251,26 @@ final class PayloadFiles implements AutoCloseable {
     }
 
     /**
-     * Deletes a file that contains only deleted batches.
+     * Frees a file. A checkpoint must have followed the deletion of its rows.
      *
+     * @param spare whether the journal can use another spare file
      * @param hurry whether free space matters more than the latency of syncs
      */
-    void drop(PayloadFile file, boolean hurry) throws RocksDBException, IOException {
-        table.delete(file.number());
+    void drop(PayloadFile file, boolean spare, boolean hurry) throws IOException {
         drops.incrementAndGet();
         sealed.remove(file.number());
+        sealedBytes.addAndGet(-file.end());
         Path path = path(file.number());
+        boolean fits = file.end() >= policy.fileBytes() / 2 && file.end() <= 2 * policy.fileBytes();
+        if (spare && fits && SlowDeletion.hasOneName(path)) {
+            Path renamed =
+                    Files.move(path, spares.path(file.number()), StandardCopyOption.ATOMIC_MOVE);
+            // Closing waits for the reads that are under way.
+            cached.close(file);
+            direct.close(file);
+            spares.add(renamed);
+            return;
+        }
         try (SlowDeletion slow = hurry ? null : SlowDeletion.prepare(path)) {
             // The name goes first, so that no reader opens the file again.
             Files.deleteIfExists(path);
@@ -181,7 +284,11 @@ final class PayloadFiles implements AutoCloseable {
 
     /** Copies a payload to {@code target} at its position, without moving the position. */
     void read(PayloadPointer pointer, ByteBuffer target) throws IOException {
-        cached.read(pointer, target);
+        OutputFile writing = present;
+        // The page cache would read ahead into the blocks that the writer is about to replace.
+        boolean overwritten =
+                writing != null && writing.number() == pointer.file() && writing.bytesAhead() > 0;
+        (overwritten ? direct : cached).read(pointer, target);
     }
 
     /**
@@ -190,8 +297,11 @@ final class PayloadFiles implements AutoCloseable {
      * faster, and a direct read of the present file would delay its writer.
      */
     void readOnce(PayloadPointer pointer, ByteBuffer target) throws IOException {
-        boolean worthIt = pointer.size() >= LEAST_DIRECT && sealed.containsKey(pointer.file());
-        (worthIt ? direct : cached).read(pointer, target);
+        if (pointer.size() >= LEAST_DIRECT && sealed.containsKey(pointer.file())) {
+            direct.read(pointer, target);
+        } else {
+            read(pointer, target);
+        }
     }
 
     @Override

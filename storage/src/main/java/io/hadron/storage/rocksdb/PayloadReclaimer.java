@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes payload files without live batches, and moves the last live batches out of files that are
  * mostly dead. A batch is live if its log still contains it. Runs on the thread of the {@link
- * Reclaimer}.
+ * FileKeeper}.
  */
 final class PayloadReclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(PayloadReclaimer.class);
@@ -41,6 +42,7 @@ final class PayloadReclaimer {
     private final PayloadFiles files;
     private final LogTable logs;
     private final CommitWriter writer;
+    private final IntSupplier wantedSpares;
 
     /**
      * For each file, a row that was live at the last check. While it stays live, the other rows
@@ -51,15 +53,17 @@ final class PayloadReclaimer {
     /** Files with damaged batches. They are kept; replication finds and repairs the damage. */
     private final Set<Long> spoiled = new HashSet<>();
 
-    PayloadReclaimer(Engine engine, LogTable logs, CommitWriter writer) {
+    PayloadReclaimer(Engine engine, LogTable logs, CommitWriter writer, IntSupplier wantedSpares) {
         this.engine = engine;
         this.files = engine.payloads();
         this.logs = logs;
         this.writer = writer;
+        this.wantedSpares = wantedSpares;
     }
 
     /** Deletes the files without live batches. */
-    void drop() throws RocksDBException, IOException {
+    void drop() throws RocksDBException, IOException, InterruptedException {
+        engine.backlog().apply(); // replacements lower rows
         List<PayloadFile> dead = new ArrayList<>();
         for (PayloadFile file : files.sealed()) {
             PayloadRow witness = witnesses.get(file.number());
@@ -73,8 +77,8 @@ final class PayloadReclaimer {
                 witnesses.put(file.number(), wanted.getLast());
             }
         }
-        for (PayloadFile file : dead) {
-            drop(file, dead.size() > MOST_SLOW_DELETIONS);
+        if (!dead.isEmpty()) {
+            drop(dead);
         }
     }
 
@@ -87,10 +91,23 @@ final class PayloadReclaimer {
         return now != null && now.isWanted(logs);
     }
 
-    private void drop(PayloadFile file, boolean hurry) throws RocksDBException, IOException {
-        files.drop(file, hurry);
-        witnesses.remove(file.number());
-        spoiled.remove(file.number());
+    private void drop(List<PayloadFile> dead)
+            throws RocksDBException, IOException, InterruptedException {
+        InternalWrite deletion = PayloadTable.deletion(dead);
+        writer.submit(deletion);
+        if (!deletion.await()) {
+            return;
+        }
+        // After this, no crash brings back a row of these files or needs one of their frames.
+        engine.checkpoint();
+        for (PayloadFile file : dead) {
+            files.drop(
+                    file,
+                    files.spares().count() < wantedSpares.getAsInt(),
+                    dead.size() > MOST_SLOW_DELETIONS);
+            witnesses.remove(file.number());
+            spoiled.remove(file.number());
+        }
     }
 
     private List<PayloadRow> wanted(PayloadFile file) throws RocksDBException {
@@ -104,17 +121,6 @@ final class PayloadReclaimer {
                             }
                         });
         return wanted;
-    }
-
-    /** The estimated size of the live batches in all files. */
-    long wantedBytes() throws RocksDBException {
-        long bytes = 0;
-        for (PayloadFile file : files.sealed()) {
-            for (PayloadRow row : wanted(file)) {
-                bytes += row.wantedBytes(logs);
-            }
-        }
-        return bytes;
     }
 
     private record Candidate(PayloadFile file, long wantedBytes) {
@@ -147,14 +153,24 @@ final class PayloadReclaimer {
             }
         }
         candidates.sort(Comparator.comparingDouble(Candidate::wantedShare));
+        boolean apart = false;
         for (Candidate candidate : candidates) {
             if (stopping.getAsBoolean() || dead <= Math.max(least, (long) (all * DEAD_SHARE))) {
-                return;
+                break;
             }
-            if (empty(candidate.file(), stopping)) {
+            if (!apart && candidate.wantedBytes() >= STEP_BYTES) {
+                // Among the frames of small commits, the batches would have to move again and
+                // again.
+                apart = EndOfFile.when(writer, file -> file.isMostlyDead(0));
+            }
+            if (!files.has(candidate.file()) || empty(candidate.file(), stopping)) {
                 all -= candidate.file().end();
                 dead -= candidate.file().end() - candidate.wantedBytes();
             }
+            drop(); // dead files must not wait for the end of a long relocation
+        }
+        if (apart) {
+            EndOfFile.when(writer, _ -> true);
         }
     }
 
@@ -191,7 +207,7 @@ final class PayloadReclaimer {
                 return false;
             }
         }
-        drop(file, false);
+        drop(List.of(file));
         return true;
     }
 
@@ -204,7 +220,7 @@ final class PayloadReclaimer {
     }
 
     /** The place of a batch that is still in the file. */
-    private record Place(byte[] key, PayloadPointer pointer) {}
+    private record Place(byte[] key, PayloadPointer pointer, ByteBuffer head) {}
 
     private List<Place> places(PayloadRow row) throws RocksDBException {
         List<Place> places = new ArrayList<>();
@@ -217,7 +233,12 @@ final class PayloadReclaimer {
             for (boolean found = cursor.seek(from); found; found = cursor.next()) {
                 PayloadPointer pointer = cursor.pointer();
                 if (pointer != null && pointer.file() == row.file()) {
-                    places.add(new Place(cursor.key(), pointer));
+                    ByteBuffer head = ByteBuffer.allocate(PayloadPointer.HEAD_BYTES);
+                    places.add(
+                            new Place(
+                                    cursor.key(),
+                                    pointer,
+                                    head.put(cursor.head().duplicate()).flip()));
                 }
             }
         }
@@ -234,7 +255,8 @@ final class PayloadReclaimer {
             LOG.error("cannot read a batch of control group {}: it stays at {}", group, at, e);
             return null;
         }
-        if (!BatchFrame.crcFits(payload, 0, payload.capacity(), new CRC32C())) {
+        if (!payload.slice(0, PayloadPointer.HEAD_BYTES).equals(place.head())
+                || !BatchFrame.crcFits(payload, 0, payload.capacity(), new CRC32C())) {
             LOG.error("a batch of control group {} is damaged: it stays at {}", group, at);
             return null;
         }

@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -7,8 +8,6 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 
 /** The contents of the payload files by log, as rows in the database. Any thread. */
 final class PayloadTable {
@@ -25,9 +24,9 @@ final class PayloadTable {
         void visit(PayloadRow row) throws RocksDBException;
     }
 
-    /** Visits all rows, ordered by file. */
-    void forEach(Visitor visitor) throws RocksDBException {
-        visit(0, Long.MAX_VALUE, visitor);
+    /** Visits the rows from a file on, ordered by file. */
+    void forEachFrom(long file, Visitor visitor) throws RocksDBException {
+        visit(file, Long.MAX_VALUE, visitor);
     }
 
     /** Visits the rows of a file. */
@@ -54,15 +53,20 @@ final class PayloadTable {
         return value == null ? null : PayloadRow.of(key, value);
     }
 
-    /** Adds a row to the batch with the pointers that the row counts. */
-    void put(WriteBatch batch, PayloadRow row) throws RocksDBException {
-        batch.put(family, row.key(), row.value());
-    }
-
-    /** Deletes the rows of a file. The sync also makes all earlier writes durable. */
-    void delete(long file) throws RocksDBException {
-        try (WriteOptions options = new WriteOptions().setSync(true)) {
-            db.deleteRange(family, options, PayloadRow.from(file), PayloadRow.from(file + 1));
-        }
+    /** The work that deletes the rows of some files. */
+    static InternalWrite deletion(List<PayloadFile> files) {
+        return new InternalWrite() {
+            @Override
+            void addTo(BatchAssembler assembler) {
+                for (PayloadFile file : files) {
+                    assembler
+                            .changes()
+                            .deleteRange(
+                                    Changes.META,
+                                    PayloadRow.from(file.number()),
+                                    PayloadRow.from(file.number() + 1));
+                }
+            }
+        };
     }
 }

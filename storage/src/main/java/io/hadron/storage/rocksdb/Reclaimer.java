@@ -1,11 +1,13 @@
 package io.hadron.storage.rocksdb;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -67,12 +69,16 @@ final class Reclaimer {
     private final Faults faults;
     private final Thread thread;
 
-    /**
-     * Batches of a control group that its log no longer contains.
-     *
-     * @param withState true if the state of the control group was deleted too
-     */
-    private record Deletion(long group, long bytes, boolean withState) {}
+    /** Batches of a control group that its log no longer contains. */
+    private record Deletion(long group, long bytes) {}
+
+    /** Deleted keys of a state. */
+    record StateRange(byte[] from, byte[] to) {}
+
+    private final Queue<StateRange> deletedStates = new ConcurrentLinkedQueue<>();
+
+    /** The size of the deleted ranges in the tables, since the last compaction of the states. */
+    private long deletedStateBytes;
 
     private final BlockingQueue<Deletion> scheduled = new LinkedBlockingQueue<>();
 
@@ -100,7 +106,7 @@ final class Reclaimer {
                                     CompactRangeOptions.BottommostLevelCompaction.kForceOptimized));
 
     private @Nullable CommitWriter writer;
-    private @Nullable PayloadReclaimer payloads;
+    private @Nullable FileKeeper keeper;
     private volatile boolean stopping;
 
     Reclaimer(Engine engine, LogTable logs, Faults faults) {
@@ -115,9 +121,9 @@ final class Reclaimer {
         rewriting.setCanceled(false);
     }
 
-    void start(CommitWriter deleter, PayloadReclaimer files) {
+    void start(CommitWriter deleter, FileKeeper files) {
         writer = deleter;
-        payloads = files;
+        keeper = files;
         logs.forEach(this::changed); // the writer has not started
         thread.start();
     }
@@ -142,7 +148,7 @@ final class Reclaimer {
      */
     void changed(StoredLog log) {
         if (log.removedBytes > 0) {
-            schedule(new Deletion(log.group, log.removedBytes, false));
+            schedule(new Deletion(log.group, log.removedBytes));
             log.removedBytes = 0;
         }
         long dead = log.lowPosition - log.deletedPosition;
@@ -163,13 +169,19 @@ final class Reclaimer {
         log.countedDead = 0;
         log.deletedPosition = log.lowPosition;
         if (dead > 0) {
-            schedule(new Deletion(log.group, dead, false));
+            schedule(new Deletion(log.group, dead));
         }
     }
 
     /** Records that a log was deleted for good. Writer thread. */
     void dropped(StoredLog log) {
-        schedule(new Deletion(log.group, 0, true));
+        schedule(new Deletion(log.group, 0));
+    }
+
+    /** Records that keys of a state were deleted. Writer thread. */
+    void deleted(StateRange range) {
+        deletedStates.add(range);
+        LockSupport.unpark(thread);
     }
 
     private void schedule(Deletion deletion) {
@@ -179,22 +191,22 @@ final class Reclaimer {
 
     private void run() {
         CommitWriter deleter = Objects.requireNonNull(writer);
-        PayloadReclaimer files = Objects.requireNonNull(payloads);
+
         try {
-            deletedBytes = leftBefore(files);
+            deletedBytes = deadInDatabase(); // earlier processes may have left some
             boolean worked = true;
             while (!stopping && faults.first() == null) {
                 if (worked) {
-                    files.drop();
-                    sweep(files);
+                    sweep();
+                    sweepStates();
                 } else {
                     LockSupport.park(this);
                 }
-                worked = deleteTrimmed(deleter);
+                worked = deleteTrimmed(deleter) || !deletedStates.isEmpty();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // no caller interrupts this thread; end it anyway
-        } catch (RocksDBException | IOException | RuntimeException | Error e) {
+        } catch (RocksDBException | RuntimeException | Error e) {
             // A cancelled compaction ends with an exception.
             if (!stopping) {
                 faults.report("reclaiming space", e);
@@ -202,17 +214,20 @@ final class Reclaimer {
         }
     }
 
-    /**
-     * The space that earlier processes deleted but did not free, because it was too little for a
-     * compaction.
-     */
-    private long leftBefore(PayloadReclaimer files) throws RocksDBException {
-        long stored = property(BLOBS) + property(TABLES);
-        return Math.max(0, stored - (liveBytes() - files.wantedBytes()));
+    /** Estimates the space that a compaction can free. Batches in payload files do not count. */
+    private long deadInDatabase() throws RocksDBException {
+        engine.backlog().apply();
+        long live = liveBytes();
+        LongAdder outside = new LongAdder();
+        engine.payloads().table().forEachFrom(0, row -> outside.add(row.wantedBytes(logs)));
+        return Math.max(0, storedBytes() - Math.max(0, live - outside.sum()));
     }
 
-    private boolean deleteTrimmed(CommitWriter deleter)
-            throws RocksDBException, InterruptedException {
+    private long storedBytes() throws RocksDBException {
+        return property(BLOBS) + property(TABLES) + property("rocksdb.cur-size-all-mem-tables");
+    }
+
+    private boolean deleteTrimmed(CommitWriter deleter) throws InterruptedException {
         List<Deletion> deletions = new ArrayList<>();
         if (scheduled.drainTo(deletions) == 0) {
             return false;
@@ -220,16 +235,16 @@ final class Reclaimer {
         var keys = new TrimmedKeys(deletions.stream().map(Deletion::group).distinct().toList());
         deleter.submit(keys);
         keys.await();
-        for (Deletion done : deletions) {
-            deletedBytes += done.bytes() + (done.withState() ? stateBytes(done.group()) : 0);
-        }
+        long bytes = deletions.stream().mapToLong(Deletion::bytes).sum();
+        deletedBytes += bytes;
+        Objects.requireNonNull(keeper).deleted(bytes);
         return true;
     }
 
-    /** The estimated size of a state in the tables, including deleted entries. */
-    private long stateBytes(long group) throws RocksDBException {
-        try (Slice from = new Slice(Keys.group(group));
-                Slice to = new Slice(Keys.group(group + 1))) {
+    /** The estimated size of a range in the tables, including deleted entries. */
+    private long stateBytes(StateRange range) {
+        try (Slice from = new Slice(range.from());
+                Slice to = new Slice(range.to())) {
             return engine.db()
                     .getApproximateSizes(
                             engine.state(),
@@ -238,19 +253,40 @@ final class Reclaimer {
         }
     }
 
-    private void sweep(PayloadReclaimer files)
-            throws RocksDBException, IOException, InterruptedException {
-        if (stopping || deletedBytes < Math.max(SWEEP_BYTES, (long) (liveBytes() * SWEEP_SHARE))) {
+    private void sweep() throws RocksDBException {
+        if (stopping || deletedBytes < SWEEP_BYTES || deletedBytes < worthSweeping(liveBytes())) {
             return;
         }
         deletedBytes = 0;
-        engine.flushMemtables();
-        compactLog();
-        if (!stopping && engine.db().getLongProperty(engine.state(), TABLES) >= SWEEP_BYTES) {
+        // Half, because this is an estimate.
+        if (deadInDatabase() >= worthSweeping(storedBytes()) / 2) {
+            engine.flushMemtables();
+            compactLog();
+            rewrite();
+        }
+    }
+
+    private void sweepStates() throws RocksDBException {
+        long bytes = 0;
+        for (StateRange range = deletedStates.poll(); range != null; range = deletedStates.poll()) {
+            bytes += stateBytes(range);
+        }
+        if (bytes == 0) {
+            return;
+        }
+        deletedStateBytes += bytes;
+        if (!stopping
+                && deletedStateBytes
+                        >= worthSweeping(engine.db().getLongProperty(engine.state(), TABLES))) {
+            Objects.requireNonNull(keeper).deleted(0); // the journal may still hold these states
+            deletedStateBytes = 0;
+            engine.flushMemtables();
             compact(engine.state(), sinking);
         }
-        rewrite();
-        files.empty(SWEEP_BYTES, () -> stopping);
+    }
+
+    private static long worthSweeping(long bytes) {
+        return Math.max(SWEEP_BYTES, (long) (bytes * SWEEP_SHARE));
     }
 
     private long liveBytes() {

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 /**
  * Carries out one {@link StoreOp.Replace}. A new batch takes the key of the last batch that it
@@ -97,15 +96,15 @@ final class Replacement {
     }
 
     /** Adds the prepared changes to a commit. */
-    void write(WriteBatch commit, PayloadWriter payloads, Batches batches)
+    void write(Changes changes, PayloadWriter payloads, Batches batches)
             throws RocksDBException, IOException {
         // Single deletions: thousands of deleted ranges would slow down every read.
         for (byte[] key : deletedKeys) {
-            commit.delete(engine.log(), key);
+            changes.delete(Changes.LOG, key);
         }
         for (Map.Entry<Long, Long> freed : freedByFile.entrySet()) {
             log.rowsLowered = true;
-            payloads.lower(commit, freed.getKey(), log.group, freed.getValue());
+            payloads.lower(changes, freed.getKey(), log.group, freed.getValue());
         }
         for (int i = 0; i < reusedKeys.size(); i++) {
             batches.put(reusedKeys.get(i), op.batches().get(i));
@@ -121,11 +120,11 @@ final class Replacement {
         if (log.replacedBytes >= RECLAIM_BYTES) {
             reclaim(log);
         }
-        commit.put(engine.meta(), Keys.group(log.group), log.row());
+        changes.put(Changes.META, Keys.group(log.group), log.row());
     }
 
     /** Carries out a {@link StoreOp.SetSize}. */
-    static void setSize(Engine engine, StoredLog log, StoreOp.SetSize op, WriteBatch commit)
+    static void setSize(Engine engine, StoredLog log, StoreOp.SetSize op, Changes changes)
             throws RocksDBException {
         reclaim(log);
         ThinnedPart known = log.thinned;
@@ -135,7 +134,7 @@ final class Replacement {
         try (LogCursor cursor = LogCursor.ofKeys(engine, log.group, op.end() - 1, op.end())) {
             if (cursor.seek(op.end() - 1) && (known == null || cursor.position() >= known.to())) {
                 log.thinned = new ThinnedPart(log.lowPosition, cursor.position(), op.bytes());
-                commit.put(engine.meta(), Keys.group(log.group), log.row());
+                changes.put(Changes.META, Keys.group(log.group), log.row());
             }
         }
     }

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -43,6 +44,7 @@ public final class RocksStore implements Store {
     private final Reclaimer reclaimer;
     private final CommitWriter writer;
     private final DiskSpace space;
+    private final FileKeeper keeper;
     private final StoreTimer timer;
     private final boolean syncAlways;
 
@@ -54,23 +56,25 @@ public final class RocksStore implements Store {
             StoreLock lock,
             Witness witness,
             Engine engine,
-            LogTable logs) {}
+            LogTable logs,
+            @Nullable JournalPosition journal) {}
 
-    RocksStore(OpenParts parts, FatalStorageHandler fatal, StoreObserver observer) {
+    RocksStore(OpenParts parts, Faults faults, StoreObserver observer) {
         this.parts = parts;
         this.engine = parts.engine();
         this.logs = parts.logs();
-        this.faults = new Faults(fatal);
+        this.faults = faults;
         this.reader = new LogReader(engine, engine.payloads()::read);
         this.readerOnce = new LogReader(engine, engine.payloads()::readOnce);
         this.search = new LogSearch(engine);
         this.states = new StateReader(engine);
         this.reclaimer = new Reclaimer(engine, logs, faults);
-        this.writer = new CommitWriter(engine, logs, reclaimer, parts.config(), observer, faults);
+        this.writer = new CommitWriter(parts, reclaimer, observer, faults);
         this.space = new DiskSpace(parts.files(), parts.config().space(), observer);
+        this.keeper = new FileKeeper(engine, logs, writer, space, faults);
         this.timer =
                 new StoreTimer(
-                        new StoreTimer.Watched(engine, writer, parts.witness(), space),
+                        new StoreTimer.Watched(engine, writer, keeper, space),
                         parts.config(),
                         observer,
                         faults);
@@ -112,8 +116,9 @@ public final class RocksStore implements Store {
         boolean started = false;
         try {
             space.poll();
-            reclaimer.start(writer, new PayloadReclaimer(engine, logs, writer));
+            reclaimer.start(writer, keeper);
             writer.start();
+            keeper.start();
             timer.start();
             started = true;
         } finally {
@@ -138,11 +143,22 @@ public final class RocksStore implements Store {
         }
     }
 
-    /** Stops the threads. The reclaimer is last, because it waits for the writer. */
+    /** Stops the threads. The writer is first, because others wait for it. */
     private void stopThreads() throws InterruptedException {
         writer.stop();
         timer.stop();
+        engine.liftPace();
+        reclaimer.cancel();
+        keeper.stop();
         reclaimer.stop();
+    }
+
+    /**
+     * Switches the store to the journal, in the background. Older builds cannot open it afterwards.
+     * Idempotent. A failure is a fatal fault.
+     */
+    public CompletableFuture<Void> useJournal() {
+        return keeper.useJournal();
     }
 
     @Override
@@ -186,7 +202,12 @@ public final class RocksStore implements Store {
 
     @Override
     public byte @Nullable [] getState(long group, byte[] key) {
-        return using(() -> Optional.ofNullable(states.get(group, key))).orElse(null);
+        return using(
+                        () -> {
+                            engine.backlog().catchUpState(group, key);
+                            return Optional.ofNullable(states.get(group, key));
+                        })
+                .orElse(null);
     }
 
     @Override
@@ -196,7 +217,22 @@ public final class RocksStore implements Store {
 
     @Override
     public void forEachState(long group, byte[] prefix, StateVisitor visitor) {
-        boolean _ = using(() -> states.forEach(group, prefix, visitor));
+        boolean _ = using(() -> statesWith(group).forEach(group, prefix, visitor));
+    }
+
+    @Override
+    public void forEachState(long group, byte[] from, byte[] to, StateVisitor visitor) {
+        boolean _ = using(() -> statesWith(group).forEach(group, from, to, visitor));
+    }
+
+    private StateReader statesWith(long group) {
+        engine.backlog().catchUpState(group);
+        return states;
+    }
+
+    @Override
+    public long stateBytes(long group) {
+        return using(() -> states.bytes(group));
     }
 
     @Override
@@ -224,7 +260,7 @@ public final class RocksStore implements Store {
 
     @Override
     public StoreHealth health() {
-        return new StoreHealth(!uses.isClosed(), faults.first(), space.state(), timer.stalled());
+        return new StoreHealth(!uses.isClosed(), faults.first(), space.state(), engine.isStalled());
     }
 
     @Override
@@ -253,6 +289,16 @@ public final class RocksStore implements Store {
                         space.freeBytes()));
     }
 
+    public JournalMetrics journalMetrics() {
+        return new JournalMetrics(
+                writer.commitLog() instanceof Journal,
+                engine.payloads().writtenBytes(),
+                engine.payloads().syncs(),
+                engine.payloads().afterCheckpoint(),
+                engine.backlog().writes(),
+                engine.backlog().earlyWrites());
+    }
+
     @Override
     public void releaseReserve() {
         try {
@@ -264,7 +310,22 @@ public final class RocksStore implements Store {
 
     /** For tests: updates the witness now. */
     void testify() throws IOException {
-        timer.testify();
+        writer.testify();
+    }
+
+    /** See {@link FileKeeper#reclaimNow}. */
+    boolean reclaimNow() throws RocksDBException, IOException, InterruptedException {
+        return keeper.reclaimNow();
+    }
+
+    /** For tests: syncs all commits. */
+    void sync() throws RocksDBException, IOException {
+        timer.sync();
+    }
+
+    /** For tests. */
+    void checkpoint() throws RocksDBException {
+        engine.checkpoint();
     }
 
     /** For tests. */

@@ -28,19 +28,44 @@ final class SlowDeletion implements AutoCloseable {
      */
     static @Nullable SlowDeletion prepare(Path file) {
         try {
-            boolean onlyName =
-                    Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                            && Files.getAttribute(file, "unix:nlink").equals(1);
-            return onlyName ? new SlowDeletion(new RandomAccessFile(file.toFile(), "rw")) : null;
-        } catch (IOException | UnsupportedOperationException _) {
+            return hasOneName(file)
+                    ? new SlowDeletion(new RandomAccessFile(file.toFile(), "rw"))
+                    : null;
+        } catch (IOException _) {
             return null; // the caller's deletion frees the blocks, or reports the failure
+        }
+    }
+
+    /** Whether a change of the file's content is certain to affect no other name. */
+    static boolean hasOneName(Path file) {
+        try {
+            return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                    && Files.getAttribute(file, "unix:nlink").equals(1);
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
+    }
+
+    /** Frees the blocks after a size, unless the file has a second name. */
+    static void cut(Path file, long size) {
+        try (SlowDeletion slow = Files.size(file) > size ? prepare(file) : null) {
+            if (slow != null) {
+                slow.shrinkTowards(size);
+                slow.content.setLength(size);
+            }
+        } catch (IOException _) {
+            // The blocks then go with the file.
         }
     }
 
     /** Frees most blocks, and leaves the disk to others for half of the time. */
     void shrink() {
+        shrinkTowards(0);
+    }
+
+    private void shrinkTowards(long end) {
         try {
-            for (long size = content.length() - STEP_BYTES; size > 0; size -= STEP_BYTES) {
+            for (long size = content.length() - STEP_BYTES; size > end; size -= STEP_BYTES) {
                 long start = System.nanoTime();
                 content.setLength(size);
                 LockSupport.parkNanos(System.nanoTime() - start);

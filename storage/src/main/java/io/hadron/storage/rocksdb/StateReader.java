@@ -2,10 +2,13 @@ package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.StateVisitor;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 
 /**
@@ -23,13 +26,34 @@ final class StateReader {
         return engine.db().get(engine.state(), Keys.state(group, key));
     }
 
+    long bytes(long group) {
+        try (Slice from = new Slice(Keys.group(group));
+                Slice to = new Slice(Keys.group(group + 1))) {
+            return engine.db()
+                    .getApproximateSizes(
+                            engine.state(),
+                            List.of(new Range(from, to)),
+                            SizeApproximationFlag.INCLUDE_FILES)[0];
+        }
+    }
+
     /** Visits the entries with a prefix. Returns false if the visitor stopped the visit. */
     boolean forEach(long group, byte[] prefix, StateVisitor visitor) throws RocksDBException {
         byte[] from = Keys.state(group, prefix);
+        return visit(from, Keys.after(from), visitor);
+    }
+
+    /** Visits the entries from one key up to, but without, another. */
+    boolean forEach(long group, byte[] from, byte[] to, StateVisitor visitor)
+            throws RocksDBException {
+        return Arrays.compareUnsigned(from, to) >= 0
+                || visit(Keys.state(group, from), Keys.state(group, to), visitor);
+    }
+
+    private boolean visit(byte[] from, byte[] to, StateVisitor visitor) throws RocksDBException {
         try (NativeScope scope = new NativeScope()) {
             ReadOptions options = scope.own(new ReadOptions());
-            options.setVerifyChecksums(true)
-                    .setIterateUpperBound(scope.own(new Slice(Keys.after(from))));
+            options.setVerifyChecksums(true).setIterateUpperBound(scope.own(new Slice(to)));
             RocksIterator it = scope.own(engine.db().newIterator(engine.state(), options));
             for (it.seek(from); it.isValid(); it.next()) {
                 byte[] key = it.key();

@@ -86,8 +86,11 @@ final class StoreOpener {
             if (lock == null) {
                 return new StoreOpening.Locked(config.dir(), StoreLock.holder(files.lock()));
             }
+            Faults faults = new Faults(fatal);
             opening =
-                    files.isEmpty() ? create(lock, fatal, observer) : reopen(lock, fatal, observer);
+                    files.isEmpty()
+                            ? create(lock, faults, observer)
+                            : reopen(lock, faults, observer);
             return opening;
         } catch (RocksDBException e) {
             return refusal(e);
@@ -102,25 +105,25 @@ final class StoreOpener {
         }
     }
 
-    private StoreOpening create(StoreLock lock, FatalStorageHandler fatal, StoreObserver observer)
+    private StoreOpening create(StoreLock lock, Faults faults, StoreObserver observer)
             throws IOException, RocksDBException {
         UUID storeId = request.storeId() == null ? UUID.randomUUID() : request.storeId();
         StoreIdentity identity =
                 new StoreIdentity(request.clusterId(), request.nodeId(), storeId, 1);
         // The identity file comes last. A directory without it is the result of a crash during
         // creation, and contains no acknowledged data.
-        Engine engine = Engine.open(files, config, payloads, Engine.Past.NONE);
+        Engine engine = Engine.open(files, config, payloads, Engine.Past.NONE, faults);
         RocksStore store = null;
         try {
             Witness witness = Witness.open(files.witness(), identity.storeId(), 0);
             witness.write(0, 0);
             DurableFile.syncFolder(files.witness());
-            new IdentityFile(IdentityFile.FORMAT, identity, bootId, config.sync())
+            new IdentityFile(IdentityFile.WITHOUT_JOURNAL, identity, bootId, config.sync())
                     .write(files.identity());
             store =
                     start(
-                            new Parts(identity, lock, witness, engine, new LogTable()),
-                            fatal,
+                            new Parts(identity, lock, witness, engine, new LogTable(), null),
+                            faults,
                             observer);
             return new StoreOpening.Fresh(store);
         } finally {
@@ -135,9 +138,10 @@ final class StoreOpener {
             StoreLock lock,
             Witness witness,
             Engine engine,
-            LogTable logs) {}
+            LogTable logs,
+            @Nullable JournalPosition journal) {}
 
-    private RocksStore start(Parts parts, FatalStorageHandler fatal, StoreObserver observer)
+    private RocksStore start(Parts parts, Faults faults, StoreObserver observer)
             throws IOException, RocksDBException {
         parts.engine().payloads().deleteOrphans();
         RocksStore store =
@@ -149,14 +153,15 @@ final class StoreOpener {
                                 parts.lock(),
                                 parts.witness(),
                                 parts.engine(),
-                                parts.logs()),
-                        fatal,
+                                parts.logs(),
+                                parts.journal()),
+                        faults,
                         observer);
         store.start();
         return store;
     }
 
-    private StoreOpening reopen(StoreLock lock, FatalStorageHandler fatal, StoreObserver observer)
+    private StoreOpening reopen(StoreLock lock, Faults faults, StoreObserver observer)
             throws IOException, RocksDBException {
         if (!Files.exists(files.identity())) {
             return new StoreOpening.Damaged(
@@ -173,33 +178,33 @@ final class StoreOpener {
                     "the witness file is missing, unreadable or another store's");
         }
         PastStop stop = PastStop.of(files, known, bootId, testimony);
-        LogCheck check = LogCheck.of(files, stop);
-        if (check == null) {
-            return new StoreOpening.Damaged(
-                    "the database does not open: changes are missing or damaged in the middle of its write-ahead log");
-        }
-        // A real opening deletes the write-ahead log, so the decision must come before it.
-        Engine.Rehearsed rehearsed = check.rehearse(files, payloads);
-        long found = rehearsed.lastChange();
-        refused = stop.seenFrom(found, check.machineDied()).missing(found);
+        // A real opening gives up the old log, so the decision must come before it.
+        Recovery recovery =
+                known.format() > IdentityFile.WITHOUT_JOURNAL
+                        ? JournalRecovery.rehearse(files, payloads, stop)
+                        : LogRecovery.rehearse(files, payloads, stop);
+        PastStop seen = stop.seenFrom(recovery.found(), recovery.machineDied());
+        refused = seen.missing(recovery.found());
         if (refused != null) {
             return refused;
         }
         makeRoomForRecovery();
         SetAside aside = new SetAside(files);
-        check.keepLog(files, aside);
-        if (check.machineDied()) {
+        recovery.keep(aside);
+        if (recovery.machineDied() || seen.how() != stop.how()) {
             // Opening removes the tear, which is the proof of the crash. If this start also
             // crashes, the changed boot id still shows that the machine went down.
             new IdentityFile(known.format(), known.identity(), BEFORE_THE_CUT, known.sync())
                     .write(files.identity());
         }
-        check.endAtGap();
-        Engine engine = Engine.open(files, config, payloads, check.past());
+
+        Engine engine = Engine.open(files, config, payloads, recovery.prepare(), faults);
         RocksStore store = null;
         try {
-            long recovered = engine.db().getLatestSequenceNumber();
-            stop = stop.seenFrom(recovered, check.machineDied());
+            Recovery.Recovered result = recovery.run(engine);
+            JournalPosition journal = result.journal();
+            long recovered = result.last();
+            stop = stop.seenFrom(recovered, recovery.machineDied());
             refused = stop.missing(recovered);
             if (refused != null) {
                 return refused;
@@ -208,16 +213,19 @@ final class StoreOpener {
             if (amnesia) {
                 stop.warnOfUnsynced(recovered);
             }
-            if (amnesia || stop.how() == PastStop.How.MACHINE_CRASH) {
+            if (journal == null && (amnesia || stop.how() == PastStop.How.MACHINE_CRASH)) {
                 for (Path orphan : engine.payloads().orphans()) {
                     aside.keep(orphan);
                 }
             }
             StoreIdentity identity = amnesia ? nextIncarnation(known.identity()) : known.identity();
-            Witness witness = takeOver(identity, testimony.turn(), recovered);
+            Witness witness = takeOver(identity, testimony.turn(), result);
 
-            LogTable logs = recovered == found ? rehearsed.logs() : LogTable.recover(engine);
-            store = start(new Parts(identity, lock, witness, engine, logs), fatal, observer);
+            store =
+                    start(
+                            new Parts(identity, lock, witness, engine, result.logs(), journal),
+                            faults,
+                            observer);
             return opened(stop.how(), store);
         } finally {
             if (store == null) {
@@ -232,9 +240,12 @@ final class StoreOpener {
      * loss. The witness is next, because it may know of changes that are lost. The mark of the
      * clean stop is removed last.
      */
-    private Witness takeOver(StoreIdentity identity, long turn, long recovered) throws IOException {
-        new IdentityFile(IdentityFile.FORMAT, identity, bootId, config.sync())
-                .write(files.identity());
+    private Witness takeOver(StoreIdentity identity, long turn, Recovery.Recovered result)
+            throws IOException {
+        JournalPosition journal = result.journal();
+        long recovered = journal == null ? result.last() : journal.commit();
+        int format = journal == null ? IdentityFile.WITHOUT_JOURNAL : IdentityFile.FORMAT;
+        new IdentityFile(format, identity, bootId, config.sync()).write(files.identity());
         Witness witness = Witness.open(files.witness(), identity.storeId(), turn);
         // Recovery has written all changes to tables and synced them.
         witness.write(recovered, recovered);
@@ -260,10 +271,11 @@ final class StoreOpener {
     }
 
     /**
-     * Deletes the ballast file if the disk is nearly full. Recovery writes about as much data as
-     * the write-ahead log contains.
+     * Deletes spare files, and the ballast file if the disk is nearly full. Recovery writes about
+     * as much data as the memtables held.
      */
     private void makeRoomForRecovery() throws IOException {
+        new SpareFiles(files.payloads()).deleteOld();
         if (Files.getFileStore(config.dir()).getUsableSpace() < config.space().fullBelow()) {
             StoreFiles.deleteDurably(files.ballast());
         }
@@ -342,8 +354,7 @@ final class StoreOpener {
                 Witness witness = parts.witness()) {
             try (Engine engine = parts.engine()) {
                 if (faults.first() == null) {
-                    engine.settle();
-                    sequence = engine.db().getLatestSequenceNumber();
+                    sequence = engine.settle();
                     witness.write(sequence, sequence);
                 }
             }

@@ -25,9 +25,11 @@ final class StoreTimer {
      */
     private static final Duration SYNC_OF_OS = Duration.ofSeconds(30);
 
+    private static final long SYNC_BYTES = 8 << 20;
+
     private final Engine engine;
     private final CommitWriter writer;
-    private final Witness witness;
+    private final FileKeeper keeper;
     private final DiskSpace space;
     private final StorageConfig config;
     private final StoreObserver observer;
@@ -36,24 +38,23 @@ final class StoreTimer {
     /** Two threads in the modes with periodic syncs, so that a slow check does not delay a sync. */
     private final ScheduledThreadPoolExecutor threads;
 
-    private volatile long syncedSequence;
+    private volatile long syncedBytes;
     private volatile boolean stalled;
     private final LongAdder stallPolls = new LongAdder();
     private final LongAdder syncs = new LongAdder();
     private final LongAdder syncNanos = new LongAdder();
 
     /** The objects that the timer uses. */
-    record Watched(Engine engine, CommitWriter writer, Witness witness, DiskSpace space) {}
+    record Watched(Engine engine, CommitWriter writer, FileKeeper keeper, DiskSpace space) {}
 
     StoreTimer(Watched watched, StorageConfig config, StoreObserver observer, Faults faults) {
         this.engine = watched.engine();
         this.writer = watched.writer();
-        this.witness = watched.witness();
+        this.keeper = watched.keeper();
         this.space = watched.space();
         this.config = config;
         this.observer = observer;
         this.faults = faults;
-        this.syncedSequence = writer.writtenSequence(); // recovery has synced everything
         this.threads =
                 new ScheduledThreadPoolExecutor(
                         config.sync() == SyncMode.ALWAYS ? 1 : 2,
@@ -69,9 +70,12 @@ final class StoreTimer {
     }
 
     void start() {
-        every(config.space().poll(), "watching disk space", space::poll);
+        every(config.space().poll(), "watching disk space", this::pollSpace);
         every(config.space().poll(), "background work", this::pollEngine);
-        every(WITNESS, "the witness", this::testify);
+        every(WITNESS, "the witness", writer::testify);
+        if (config.sync() != SyncMode.ALWAYS) {
+            every(config.space().poll(), "sync", this::syncIfMuchWaits);
+        }
         if (config.sync() == SyncMode.INTERVAL) {
             every(config.syncInterval(), "sync", this::sync);
         } else if (config.sync() == SyncMode.OS) {
@@ -105,20 +109,28 @@ final class StoreTimer {
                         TimeUnit.MILLISECONDS);
     }
 
-    void testify() throws IOException {
-        long written = writer.writtenSequence();
-        witness.write(written, config.sync() == SyncMode.ALWAYS ? written : syncedSequence);
+    private void pollSpace() throws IOException {
+        space.poll();
+        keeper.spaceChecked();
     }
 
-    private void sync() throws RocksDBException {
-        long upTo = writer.writtenSequence();
-        if (upTo == syncedSequence) {
+    /** The writer syncs each file at its end. That sync should find little left to do. */
+    private void syncIfMuchWaits() throws RocksDBException, IOException {
+        if (writer.commitLog() instanceof Journal
+                && engine.payloads().writtenBytes() - syncedBytes >= SYNC_BYTES) {
+            sync();
+        }
+    }
+
+    void sync() throws RocksDBException, IOException {
+        CommitLog commits = writer.commitLog();
+        syncedBytes = engine.payloads().writtenBytes();
+        if (commits.written() == commits.synced()) {
             return;
         }
         long start = System.nanoTime();
-        engine.db().flushWal(true);
+        commits.sync();
         long nanos = System.nanoTime() - start;
-        syncedSequence = upTo;
         syncs.increment();
         syncNanos.add(nanos);
         observer.synced(nanos);
@@ -129,12 +141,8 @@ final class StoreTimer {
             throw new RocksDBException(
                     "a flush or compaction failed; see the LOG file of the database");
         }
-        boolean now =
-                engine.db().getLongProperty(engine.log(), "rocksdb.is-write-stopped") > 0
-                        || engine.db()
-                                        .getLongProperty(
-                                                engine.log(), "rocksdb.actual-delayed-write-rate")
-                                > 0;
+
+        boolean now = engine.checkStall();
         if (now) {
             stallPolls.increment();
         }
@@ -142,10 +150,6 @@ final class StoreTimer {
             stalled = now;
             observer.stalled(now);
         }
-    }
-
-    boolean stalled() {
-        return stalled;
     }
 
     long stallPolls() {

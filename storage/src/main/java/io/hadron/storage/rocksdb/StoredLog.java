@@ -14,6 +14,9 @@ final class StoredLog {
 
     private volatile LogBounds published;
 
+    /** While true, the database may lack batches that the published bounds still include. */
+    volatile boolean shrinking;
+
     // The following fields belong to the writer thread.
     long lowMark;
     long end;

@@ -5,7 +5,6 @@ import io.hadron.storage.StoreOp;
 import io.hadron.storage.WriteRefusal;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 /** Carries out a {@link StoreOp.TruncateSuffix}. Reads the database. Writer thread only. */
 final class Truncation {
@@ -13,7 +12,7 @@ final class Truncation {
 
     /** Adds the truncation to a commit. Returns the broken rule, or null. */
     static @Nullable WriteRefusal add(
-            Engine engine, StoredLog log, StoreOp.TruncateSuffix op, WriteBatch batch)
+            Engine engine, StoredLog log, StoreOp.TruncateSuffix op, Changes changes)
             throws RocksDBException {
         if (op.newEnd() >= log.end) {
             return null;
@@ -44,10 +43,10 @@ final class Truncation {
         log.removedBytes += formerEnd - log.endPosition;
         if (log.thinned != null && (log.endPosition < log.thinned.to() || log.end == log.lowMark)) {
             log.thinned = null; // its positions will be used again
-            batch.put(engine.meta(), Keys.group(log.group), log.row());
+            changes.put(Changes.META, Keys.group(log.group), log.row());
         }
-        batch.deleteRange(
-                engine.log(),
+        changes.deleteRange(
+                Changes.LOG,
                 Keys.logSeek(op.group(), op.newEnd()),
                 Keys.logSeek(op.group(), Long.MAX_VALUE));
         return null;

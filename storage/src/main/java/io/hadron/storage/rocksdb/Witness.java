@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records, outside the database, the number of its last change. A write-ahead log that was deleted,
+ * Records, outside the database, the last numbers of the {@link CommitLog}. A log that was deleted,
  * or shortened at the border of a record, opens without an error; only this file shows the loss.
  * Two slots are written in turn, so that a torn write leaves the other slot intact.
  */

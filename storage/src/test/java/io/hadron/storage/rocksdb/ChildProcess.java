@@ -14,6 +14,8 @@ final class ChildProcess {
     /** Every batch goes to a payload file. */
     static final Map<String, String> POINTING = Map.of("STORE_CHILD", "pointing");
 
+    static final Map<String, String> WITHOUT_JOURNAL = Map.of("WITHOUT_JOURNAL", "true");
+
     private static final int MAX_MINUTES = 2;
 
     private ChildProcess() {}

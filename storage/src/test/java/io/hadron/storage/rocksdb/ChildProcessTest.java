@@ -29,10 +29,16 @@ class ChildProcessTest {
     @TempDir Path dir;
 
     @ParameterizedTest
-    @CsvSource({"ALWAYS, false", "ALWAYS, true", "OS, false", "OS, true"})
+    @CsvSource({
+        "ALWAYS, false, true",
+        "ALWAYS, true, true",
+        "OS, false, true",
+        "OS, true, true",
+        "ALWAYS, true, false"
+    })
     @Tag("slow")
-    void killedUnderLoadItKeepsEveryAcknowledgedWrite(SyncMode mode, boolean pointing)
-            throws Exception {
+    void killedUnderLoadItKeepsEveryAcknowledgedWrite(
+            SyncMode mode, boolean pointing, boolean journal) throws Exception {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         Path data = dir.resolve("data");
@@ -41,7 +47,7 @@ class ChildProcessTest {
             Process child =
                     ChildProcess.start(
                             dir,
-                            pointing ? ChildProcess.POINTING : Map.of(),
+                            environment(pointing, journal),
                             "load",
                             data.toString(),
                             mode.name(),
@@ -75,6 +81,13 @@ class ChildProcessTest {
         }
     }
 
+    private static Map<String, String> environment(boolean pointing, boolean journal) {
+        Map<String, String> environment =
+                new HashMap<>(pointing ? ChildProcess.POINTING : Map.of());
+        environment.putAll(journal ? Map.of() : ChildProcess.WITHOUT_JOURNAL);
+        return environment;
+    }
+
     private static void check(Path data, SyncMode mode, long[] acked, String when) {
         Fixture fixture = new Fixture(data);
         fixture.config = fixture.config.withSync(mode);
@@ -98,13 +111,12 @@ class ChildProcessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ALWAYS, false", "ALWAYS, true", "OS, true"})
-    void aFailedSyncIsFatalAndNothingCompletesAfterIt(SyncMode mode, boolean pointing)
-            throws Exception {
+    @CsvSource({"ALWAYS, false, true", "OS, true, true", "ALWAYS, false, false", "OS, true, false"})
+    void aFailedSyncIsFatalAndNothingCompletesAfterIt(
+            SyncMode mode, boolean pointing, boolean journal) throws Exception {
         Path flag = dir.resolve("fail-now");
         Path data = dir.resolve("data");
-        Map<String, String> environment =
-                new HashMap<>(pointing ? ChildProcess.POINTING : Map.of());
+        Map<String, String> environment = environment(pointing, journal);
         environment.putAll(DiskAssumptions.syncFault(flag).environment());
         if (pointing) {
             // Only these: if they were not forced, all would be well.
@@ -151,6 +163,7 @@ class ChildProcessTest {
         Path data = dir.resolve("data");
         Map<String, String> environment = new HashMap<>(ChildProcess.POINTING);
         environment.putAll(DiskAssumptions.syncFault(flag).environment());
+        environment.putAll(ChildProcess.WITHOUT_JOURNAL);
         environment.put("FAIL_SYNC_END", data.toString());
         Process child =
                 ChildProcess.start(

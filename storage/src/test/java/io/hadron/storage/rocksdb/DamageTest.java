@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -55,10 +56,7 @@ class DamageTest {
         assertThat(NativeScope.live()).isEqualTo(live);
     }
 
-    /**
-     * The store is killed while its last writes are in the write-ahead log only; then the files are
-     * spoiled.
-     */
+    /** The store is killed while its last writes are in no table; then the files are spoiled. */
     private StoreOpening killSpoilOpen(Spoil spoil) throws Exception {
         Fixture killed;
         try (RocksStore store = fixture.create()) {
@@ -92,31 +90,37 @@ class DamageTest {
 
     @Test
     void aFlippedBitInTheWriteAheadLog() throws Exception {
+        fixture.journal = false;
         isRefusedAsDamaged(files -> Fixture.flip(files.liveLog(), 0.5));
     }
 
     @Test
     void aTornPageInTheWriteAheadLog() throws Exception {
+        fixture.journal = false;
         isRefusedAsDamaged(files -> Fixture.zero(files.liveLog(), 0.7, 4096));
     }
 
     @Test
     void aTornLastRecordInTheWriteAheadLog() throws Exception {
+        fixture.journal = false;
         isRefusedAsDamaged(files -> Fixture.zero(files.liveLog(), 0.999, 100));
     }
 
     @Test
     void aWriteAheadLogCutInTheMiddleOfItsLastRecord() throws Exception {
+        fixture.journal = false;
         isRefusedAsDamaged(files -> Fixture.cut(files.liveLog(), 0.999));
     }
 
     @Test
     void aWriteAheadLogCutLongBeforeItsEnd() throws Exception {
+        fixture.journal = false;
         isRefusedAsDamaged(files -> Fixture.cut(files.liveLog(), 0.9));
     }
 
     @Test
     void theLiveWriteAheadLogIsGone() throws Exception {
+        fixture.journal = false;
         isRefusedAsDamaged(files -> Files.delete(files.liveLog()));
     }
 
@@ -156,16 +160,21 @@ class DamageTest {
                         Files.writeString(
                                 files.config.dir().resolve("identity"),
                                 "format=7\nshape=unknown\n"));
-        assertThat(opening).isEqualTo(new StoreOpening.NewerFormat(7, 2));
+        assertThat(opening).isEqualTo(new StoreOpening.NewerFormat(7, 3));
     }
 
     @Test
     void aClosedWriteAheadLogIsGone() throws Exception {
+        fixture.journal = false;
         Fixture killed;
         try (RocksStore store = fixture.create()) {
-            // The state keeps the first log alive while the batches roll on to later ones.
+            // A state that is not flushed keeps the first log alive.
             fixture.write(store, new StoreOp.PutState(1, new byte[] {1}, new byte[100]));
-            fixture.append(store, 1, 80, 100_000);
+            fixture.append(store, 1, 5, 1_000);
+            try (FlushOptions wait = new FlushOptions()) {
+                store.engine().db().flush(wait, store.engine().log());
+            }
+            fixture.append(store, 1, 5, 1_000);
             assertThat(fixture.database(".log")).hasSizeGreaterThan(1);
             store.testify();
             killed = fixture.killedCopy(dir.resolve("killed"));

@@ -51,6 +51,9 @@ final class Fixture {
     /** Null for that of the configuration. */
     @Nullable PayloadPolicy payloads;
 
+    /** False keeps a new store in the format before the journal. */
+    boolean journal = true;
+
     /** Every batch goes to a payload file. */
     static PayloadPolicy pointing(long fileBytes) {
         return new PayloadPolicy(0, 0, fileBytes);
@@ -64,7 +67,21 @@ final class Fixture {
     }
 
     StoreOpening open(OpenRequest request) {
-        return opener(request, BootId.read()).open(faults::add, StoreObserver.NONE);
+        return open(request, StoreObserver.NONE);
+    }
+
+    StoreOpening open(OpenRequest request, StoreObserver observer) {
+        StoreOpening opening = opener(request, BootId.read()).open(faults::add, observer);
+        if (journal && opening instanceof StoreOpening.Fresh) {
+            store(opening).useJournal().join();
+        }
+        return opening;
+    }
+
+    static Fixture withoutJournal(Path dir) {
+        Fixture fixture = new Fixture(dir);
+        fixture.journal = false;
+        return fixture;
     }
 
     StoreOpener opener(OpenRequest request, String bootId) {
@@ -119,7 +136,9 @@ final class Fixture {
                         config.syncInterval(),
                         config.memory(),
                         config.limits(),
-                        config.space());
+                        config.space(),
+                        config.writeOnce());
+        copy.journal = journal;
         copy.payloads = payloads;
         return copy;
     }
@@ -131,7 +150,7 @@ final class Fixture {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.sorted().toList();
+            return files.filter(file -> PayloadFile.number(file) >= 0).sorted().toList();
         }
     }
 
@@ -173,9 +192,9 @@ final class Fixture {
         }
     }
 
-    /** The write-ahead log that is being written. */
+    /** The file of the journal, or of the write-ahead log, that is being written. */
     Path liveLog() throws IOException {
-        return database(".log").getLast();
+        return (journal ? payloadFiles() : database(".log")).getLast();
     }
 
     static void flip(Path file, double at) throws IOException {

@@ -49,6 +49,7 @@ class FullDiskTest {
     void mountSmallDisk() throws Exception {
         disk = DiskAssumptions.smallDisk(dir.resolve("small"), 96);
         fixture = new Fixture(disk.root().resolve("data"));
+        fixture.config = fixture.config.withWriteOnce(false);
         fixture.payloads = payloads();
     }
 
@@ -65,9 +66,7 @@ class FullDiskTest {
                         spaces.add(now);
                     }
                 };
-        return Fixture.store(
-                fixture.opener(OpenRequest.create(Fixture.CLUSTER, 1), BootId.read())
-                        .open(fixture.faults::add, observer));
+        return Fixture.store(fixture.open(OpenRequest.create(Fixture.CLUSTER, 1), observer));
     }
 
     @Test
@@ -123,7 +122,8 @@ class FullDiskTest {
                             .until(() -> acked.get() > offset || !fixture.faults.isEmpty());
                 }
             } catch (StoreClosedException e) {
-                assertThat(fixture.faults).isNotEmpty();
+                // The store refuses writes before it calls the handler.
+                Patience.await().until(() -> !fixture.faults.isEmpty());
             }
             assertThat(fixture.faults).hasSize(1);
             assertThat(acked.get()).isGreaterThan(100);

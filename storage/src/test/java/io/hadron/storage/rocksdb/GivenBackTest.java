@@ -182,7 +182,7 @@ class GivenBackTest {
             fixture.write(store, new StoreOp.DropLog(KEPT), new StoreOp.DropLog(2));
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(fixture.payloadFiles()).isEmpty());
+                    .untilAsserted(() -> assertThat(used()).isLessThan(Fixture.MIB));
         }
     }
 

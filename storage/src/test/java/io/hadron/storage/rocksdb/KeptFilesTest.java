@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opening a store destroys neither its data nor the files of other programs. */
 class KeptFilesTest {
@@ -27,8 +28,9 @@ class KeptFilesTest {
 
     @TempDir Path dir;
 
-    private Fixture killed(SyncMode mode) throws Exception {
+    private Fixture killed(SyncMode mode, boolean journal) throws Exception {
         Fixture fixture = new Fixture(dir.resolve("data"));
+        fixture.journal = journal;
         fixture.config = fixture.config.withSync(mode);
         fixture.payloads = new PayloadPolicy(0, 4000, Fixture.MIB);
         try (RocksStore store = fixture.create()) {
@@ -55,9 +57,9 @@ class KeptFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aLostSectorOfAnyFileIsHarmlessOrReported(SyncMode mode) throws Exception {
-        Fixture whole = killed(mode);
+    @CsvSource({"ALWAYS, true", "INTERVAL, true", "OS, true", "ALWAYS, false", "OS, false"})
+    void aLostSectorOfAnyFileIsHarmlessOrReported(SyncMode mode, boolean journal) throws Exception {
+        Fixture whole = killed(mode, journal);
         Map<Long, ByteBuffer> written;
         try (Store store = Fixture.store(whole.killedCopy(dir.resolve("undamaged")).reopen())) {
             written = Fixture.readable(store, 1);
@@ -104,11 +106,12 @@ class KeptFilesTest {
         }
     }
 
-    @Test
-    void aLogThatIsCutIsSetAside() throws Exception {
-        Fixture killed = killed(SyncMode.OS);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogThatIsCutIsSetAside(boolean journal) throws Exception {
+        Fixture killed = killed(SyncMode.OS, journal);
         Path log = killed.liveLog();
-        Fixture.zero(log, 0.5, 512);
+        Fixture.zero(log, 0.8, 512);
         byte[] torn = Files.readAllBytes(log);
         Fixture.store(killed.reopen()).close();
         assertThat(killed.config.dir().resolve("set-aside/1").resolve(log.getFileName()))
@@ -117,7 +120,7 @@ class KeptFilesTest {
 
     @Test
     void filesOfOtherProgramsStay() throws Exception {
-        Fixture killed = killed(SyncMode.ALWAYS);
+        Fixture killed = killed(SyncMode.ALWAYS, true);
         List<Path> foreign =
                 Stream.of(
                                 ".DS_Store",

@@ -73,7 +73,7 @@ class KilledReclaimTest {
                     told.merge(words[0] + " " + words[1], Long.valueOf(words[2]), Math::max);
                 }
                 if (!killed) {
-                    Set<Path> there = batchFiles(data);
+                    Set<Path> there = batchFiles(data, pointing);
                     seen.addAll(there);
                     killed = seen.size() - there.size() >= freed;
                     if (killed) {
@@ -89,13 +89,18 @@ class KilledReclaimTest {
         assertThat(child.waitFor(30, TimeUnit.SECONDS)).isTrue();
     }
 
-    private static Set<Path> batchFiles(Path data) throws IOException {
+    private static Set<Path> batchFiles(Path data, boolean pointing) throws IOException {
         Set<Path> found = new HashSet<>();
         for (String folder : new String[] {"db", "payloads"}) {
             if (Files.isDirectory(data.resolve(folder))) {
                 try (Stream<Path> files = Files.list(data.resolve(folder))) {
                     found.addAll(
-                            files.filter(file -> file.toString().matches(".*\\.(blob|payload)"))
+                            files.filter(file ->
+                                            file.toString()
+                                                    .matches(
+                                                            pointing
+                                                                    ? ".*\\.payload"
+                                                                    : ".*\\.blob"))
                                     .collect(Collectors.toSet()));
                 }
             }

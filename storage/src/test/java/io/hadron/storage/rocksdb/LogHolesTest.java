@@ -30,7 +30,7 @@ class LogHolesTest {
      */
     private Fixture withHole(SyncMode mode, int first, int synced, boolean nextBlock)
             throws Exception {
-        Fixture fixture = new Fixture(dir.resolve("data"));
+        Fixture fixture = Fixture.withoutJournal(dir.resolve("data"));
         fixture.config = fixture.config.withSync(mode);
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, IN_TABLES, 100);

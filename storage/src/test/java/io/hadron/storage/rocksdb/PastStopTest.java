@@ -77,6 +77,7 @@ class PastStopTest {
 
     @Test
     void anOlderVersionCountedChangesThatChangedNothing() throws Exception {
+        fixture.journal = false;
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 30, 1000);
         }
@@ -97,6 +98,7 @@ class PastStopTest {
 
     @Test
     void aDatabaseThatLacksMoreThanThatIsRefused() throws Exception {
+        fixture.journal = false;
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 30, 1000);
         }

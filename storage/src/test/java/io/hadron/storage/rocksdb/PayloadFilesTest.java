@@ -54,6 +54,7 @@ class PayloadFilesTest {
     @ParameterizedTest
     @EnumSource(SyncMode.class)
     void onlyLargeBatchesOfLargeCommitsGoThere(SyncMode mode) throws Exception {
+        fixture.journal = false;
         fixture.payloads = null;
         fixture.config = fixture.config.withSync(mode);
         try (RocksStore store = fixture.create()) {
@@ -70,6 +71,7 @@ class PayloadFilesTest {
     /** What a power cut takes without a sync per commit is the end of the database's log. */
     @Test
     void aPowerCutTakesTheEndOfALogAndNothingInTheMiddle() throws Exception {
+        fixture.journal = false;
         fixture.config = fixture.config.withSync(SyncMode.OS);
         Fixture after;
         try (RocksStore store = fixture.create()) {
@@ -113,6 +115,7 @@ class PayloadFilesTest {
 
     @Test
     void aStoreOfTheFormatBeforeOpens() throws Exception {
+        fixture.journal = false;
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 5, 1000);
         }
@@ -132,7 +135,7 @@ class PayloadFilesTest {
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 100, 5000);
         }
-        Fixture.flip(fixture.payloadFiles().getFirst(), 0.5);
+        Fixture.flip(fixture.payloadFiles().getFirst(), 0.01);
         try (Store store = Fixture.store(fixture.reopen())) {
             assertThat(Fixture.problems(store, 1))
                     .singleElement()
@@ -155,7 +158,7 @@ class PayloadFilesTest {
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 100, 5000);
         }
-        Fixture.cut(fixture.payloadFiles().getLast(), 0.9);
+        Fixture.cut(fixture.payloadFiles().getLast(), 0.5);
         refused("bytes instead of");
     }
 
@@ -238,7 +241,7 @@ class PayloadFilesTest {
         fixture.payloads = Fixture.pointing(1);
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 150, 500);
-            assertThat(fixture.payloadFiles()).hasSize(150);
+            assertThat(fixture.payloadFiles()).hasSize(151);
             assertThat(Fixture.problems(store, 1)).isEmpty();
             assertThat(Fixture.problems(store, 1)).isEmpty();
         }

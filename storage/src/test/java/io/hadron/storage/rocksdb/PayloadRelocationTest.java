@@ -245,10 +245,13 @@ class PayloadRelocationTest {
         try (RocksStore store =
                 Fixture.store(fixture.open(OpenRequest.existing(Fixture.CLUSTER, 1)))) {
             Relocation relocation = new Relocation(places(store, 1));
-            int files = fixture.payloadFiles().size();
+
             store.relocate(relocation);
             relocation.await();
-            assertThat(fixture.payloadFiles()).hasSize(files + 1);
+            long present = PayloadFile.number(fixture.liveLog());
+            assertThat(places(store, 1))
+                    .hasSize(10)
+                    .allMatch(batch -> batch.from().file() == present);
             assertThat(Fixture.problems(store, 1)).isEmpty();
         }
     }

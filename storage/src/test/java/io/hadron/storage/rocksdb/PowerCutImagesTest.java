@@ -48,7 +48,7 @@ class PowerCutImagesTest {
     @ParameterizedTest
     @EnumSource
     void theStoreOpensAsAPrefixWithAllSyncedWrites(SyncMode mode) throws Exception {
-        Fixture running = new Fixture(dir.resolve("data"));
+        Fixture running = Fixture.withoutJournal(dir.resolve("data"));
         StorageConfig c = running.config;
         running.config =
                 new StorageConfig(

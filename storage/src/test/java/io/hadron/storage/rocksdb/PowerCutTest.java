@@ -65,12 +65,21 @@ class PowerCutTest {
      * @param boot whether the machine has another boot id after it: a disk can also be taken away
      */
     @ParameterizedTest
-    @CsvSource({"ALWAYS, true", "ALWAYS, false", "OS, true", "OS, false"})
-    void whatWasNotForcedToTheDiskIsNoDamage(SyncMode mode, boolean boot) throws Exception {
+    @CsvSource({
+        "ALWAYS, true, false",
+        "ALWAYS, false, false",
+        "OS, true, false",
+        "OS, false, false",
+        "OS, false, true"
+    })
+    void whatWasNotForcedToTheDiskIsNoDamage(SyncMode mode, boolean boot, boolean journal)
+            throws Exception {
         Fixture fixture = new Fixture(disk.root().resolve("data"));
         fixture.config = fixture.config.withSync(mode);
         Path flag = dir.resolve("fail-now");
-        Map<String, String> environment = new HashMap<>();
+        Map<String, String> environment =
+                new HashMap<>(journal ? Map.of() : ChildProcess.WITHOUT_JOURNAL);
+        fixture.journal = journal;
         environment.putAll(DiskAssumptions.syncFault(flag).environment());
         Process child =
                 ChildProcess.start(
@@ -85,7 +94,7 @@ class PowerCutTest {
         }
         assertThat(child.waitFor()).isEqualTo(70);
         cutWithTornTail(fixture.liveLog(), TAIL, () -> {});
-        assertThat(LogTail.read(fixture.config.dir().resolve("db")).isTorn()).isTrue();
+        assertThat(LogTail.read(fixture.config.dir().resolve("db")).isTorn()).isEqualTo(!journal);
 
         StoreOpening opening =
                 fixture.opener(

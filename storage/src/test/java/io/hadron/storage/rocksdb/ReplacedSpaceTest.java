@@ -29,7 +29,10 @@ class ReplacedSpaceTest {
     @ValueSource(ints = {0, 2 << 20, 1 << 30})
     void filesShrinkAndTheRestSurvivesAKill(int fileBytes) throws Exception {
         Fixture fixture = new Fixture(dir.resolve("data"));
-        fixture.payloads = fileBytes == 0 ? null : Fixture.pointing(fileBytes);
+        fixture.payloads =
+                fileBytes == 0
+                        ? new PayloadPolicy(Long.MAX_VALUE, Integer.MAX_VALUE, 4 << 20)
+                        : Fixture.pointing(fileBytes);
         Random random = new Random(1);
         Fixture killed;
         LogBounds bounds;

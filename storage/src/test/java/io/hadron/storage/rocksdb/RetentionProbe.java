@@ -40,6 +40,7 @@ public final class RetentionProbe {
                         System.err::println,
                         StoreObserver.NONE);
         try (RocksStore store = (RocksStore) ((StoreOpening.Opened) opening).store()) {
+            store.useJournal().join();
             ByteBuffer[] batches = new ByteBuffer[65];
             for (int i = 0; i < batches.length; i++) {
                 batches[i] = Batches.of(0, 1, size - BatchFrame.HEADER_BYTES, 1, new Random(i));

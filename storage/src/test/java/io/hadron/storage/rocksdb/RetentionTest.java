@@ -40,6 +40,7 @@ class RetentionTest {
         fixture.config =
                 fixture.config
                         .withSync(SyncMode.OS)
+                        .withWriteOnce(false)
                         .withMemory(new StorageMemory(4 << 20, 4 << 20, 1 << 20));
         fixture.payloads = payloads();
         try (RocksStore store = fixture.create()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.fixtures.time.Patience;
+import io.hadron.launch.FileTrees;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StorageConfig;
@@ -14,6 +15,9 @@ import io.hadron.storage.Store;
 import io.hadron.storage.StoreContract;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,8 +68,31 @@ class RocksStoreTest extends StoreContract {
                 StorageConfig.at(dir.resolve("data"))
                         .withSpace(noReserve())
                         .withMemory(new StorageMemory(4 * MIB, 4 * MIB, MIB));
-        return new StoreOpener(config, request, BootId.read(), payloads(config))
-                .open(faults::add, StoreObserver.NONE);
+        StoreOpening opening =
+                new StoreOpener(config, request, BootId.read(), payloads(config))
+                        .open(faults::add, StoreObserver.NONE);
+        if (journal() && opening instanceof StoreOpening.Fresh) {
+            Fixture.store(opening).useJournal().join();
+        }
+        return opening;
+    }
+
+    boolean journal() {
+        return true;
+    }
+
+    /** Replaces the directory by a copy from before the store was closed. */
+    @Override
+    protected void crashProcess(Store store) {
+        Path data = dir.resolve("data");
+        try {
+            Fixture killed = new Fixture(data).killedCopy(Files.createTempDirectory(dir, "killed"));
+            store.close();
+            FileTrees.delete(data);
+            Files.move(killed.config.dir(), data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     PayloadPolicy payloads(StorageConfig config) {

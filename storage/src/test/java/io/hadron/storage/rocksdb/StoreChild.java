@@ -32,6 +32,9 @@ public final class StoreChild {
         if ("pointing".equals(System.getenv("STORE_CHILD"))) {
             fixture.payloads = Fixture.pointing(1 << 20);
         }
+        // Unless it is pointing, this load is for the blob files.
+        fixture.config = fixture.config.withWriteOnce(!args[0].equals("trimmed-load"));
+        fixture.journal = System.getenv("WITHOUT_JOURNAL") == null;
         RocksStore store = Fixture.store(fixture.open(OpenRequest.create(Fixture.CLUSTER, 1)));
         switch (args[0]) {
             case "load" -> load(store, out, Long.parseLong(args[3]));
@@ -103,7 +106,7 @@ public final class StoreChild {
     private static void unsynced(Fixture fixture, RocksStore store, PrintStream out, Path flag)
             throws Exception {
         fixture.append(store, 1, 20, 1000);
-        store.engine().db().flushWal(true);
+        store.sync();
         store.testify();
         out.println("synced " + store.bounds(1).end());
         Files.createFile(flag);

@@ -61,6 +61,7 @@ public final class ThroughputProbe {
                         System.err::println,
                         StoreObserver.NONE);
         Store store = ((StoreOpening.Opened) opening).store();
+        ((RocksStore) store).useJournal().join();
         ByteBuffer[] batches = new ByteBuffer[inFlight + 1];
         for (int i = 0; i < batches.length; i++) {
             batches[i] =

@@ -2,8 +2,10 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.time.Patience;
 import io.hadron.launch.FileTrees;
 import io.hadron.storage.Store;
+import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
 import java.nio.channels.FileChannel;
@@ -13,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A tear behind all that the witness knows of: it is a second late. */
@@ -23,7 +26,7 @@ class TornLogTest {
 
     /** A store that was killed, whose witness knows of the first third only. */
     private Fixture killed(SyncMode mode, boolean ordered) throws Exception {
-        Fixture fixture = new Fixture(dir.resolve("data"));
+        Fixture fixture = Fixture.withoutJournal(dir.resolve("data"));
         fixture.config = fixture.config.withSync(mode);
         Fixture killed;
         long known;
@@ -96,7 +99,7 @@ class TornLogTest {
      */
     @Test
     void aBatchThatIsSplitAnywhereIsNoTear() throws Exception {
-        Fixture fixture = new Fixture(dir.resolve("data"));
+        Fixture fixture = Fixture.withoutJournal(dir.resolve("data"));
         fixture.config = fixture.config.withSync(SyncMode.OS);
         Fixture killed;
         try (RocksStore store = fixture.create()) {
@@ -110,6 +113,46 @@ class TornLogTest {
         try (Store store = Fixture.store(opening)) {
             assertThat(opening).isInstanceOf(StoreOpening.ProcessCrash.class);
             assertThat(store.bounds(1).end()).isEqualTo(10_000);
+        }
+    }
+
+    /**
+     * The engine deletes a log only after the manifest is synced, so without the log it is damage.
+     */
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "1, true", "1, false"})
+    void aBadFlushInTheManifestIsATearOnlyWhileItsLogExists(int flushesBefore, boolean logExists)
+            throws Exception {
+        Fixture fixture = Fixture.withoutJournal(dir.resolve("data"));
+        try (Store store = fixture.create()) {
+            fixture.append(store, 1, 5, 100);
+        }
+        Fixture before;
+        Fixture after;
+        try (RocksStore store = Fixture.store(fixture.reopen())) {
+            fixture.append(store, 1, 5, 100);
+            if (flushesBefore > 0) {
+                store.engine().emptyMemtables();
+            }
+            fixture.append(store, 1, 5, 100);
+            before = fixture.killedCopy(dir.resolve("before"));
+            store.engine().emptyMemtables();
+            fixture.append(store, 1, 5, 100);
+            Patience.await().until(() -> fixture.database(".log").size() == 1);
+            after = fixture.killedCopy(dir.resolve("after"));
+        }
+        Path database = after.config.dir().resolve("db");
+        String name = Files.readString(database.resolve("CURRENT")).strip();
+        byte[] manifest = Files.readAllBytes(database.resolve(name));
+        manifest[(int) Files.size(before.liveLog().resolveSibling(name))] ^= 1;
+        Files.write(database.resolve(name), manifest);
+        if (!logExists) {
+            assertThat(after.reopen()).isInstanceOf(StoreOpening.Damaged.class);
+            return;
+        }
+        Files.copy(before.liveLog(), database.resolve(before.liveLog().getFileName()));
+        try (Store store = Fixture.store(after.reopen())) {
+            assertThat(Fixture.readable(store, 1)).hasSize(20);
         }
     }
 
@@ -135,6 +178,32 @@ class TornLogTest {
             assertThat(killed.reopen()).as(mode.name()).isInstanceOf(StoreOpening.Damaged.class);
             FileTrees.delete(dir.resolve("data"));
             FileTrees.delete(dir.resolve("killed"));
+        }
+    }
+
+    @Test
+    void aManifestThatEndsWithinARecoveryIsDamage() throws Exception {
+        Fixture fixture = Fixture.withoutJournal(dir.resolve("data"));
+        Fixture killed;
+        try (Store store = fixture.create()) {
+            fixture.append(store, 1, 5, 100);
+            fixture.write(store, new StoreOp.PutState(1, new byte[] {1}, new byte[] {2}));
+            killed = fixture.killedCopy(dir.resolve("killed"));
+        }
+        Fixture recovered;
+        try (Store _ = Fixture.store(killed.reopen())) {
+            recovered = killed.killedCopy(dir.resolve("recovered"));
+        }
+        Path database = recovered.config.dir().resolve("db");
+        Path manifest = database.resolve(Files.readString(database.resolve("CURRENT")).strip());
+        // The entries of the three families have about 100 bytes each.
+        for (int step = 0; step < 4; step++) {
+            try (FileChannel file = FileChannel.open(manifest, StandardOpenOption.WRITE)) {
+                file.truncate(file.size() - 60);
+            }
+            assertThat(recovered.reopen())
+                    .as("step %d", step)
+                    .isInstanceOf(StoreOpening.Damaged.class);
         }
     }
 }

@@ -84,6 +84,7 @@ class LauncherTest {
         List<String> flags =
                 new ArrayList<>(Files.readAllLines(installed.resolve("jvm/common.args")));
         flags.addAll(Files.readAllLines(installed.resolve("jvm/server.args")));
+        flags.addAll(Files.readAllLines(installed.resolve("jvm/default-heap.args")));
         flags.removeIf(line -> !line.startsWith("-"));
         flags.addAll(List.of("-Xmx1g", "-XX:MaxDirectMemorySize=2g"));
         for (Path home : List.of(clone, installed)) {
@@ -91,6 +92,25 @@ class LauncherTest {
                     .containsSequence(flags)
                     .endsWith("io.hadron.server.ServerMain", "start");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HADRON_HEAP=-Xmx64m",
+                "HADRON_HEAP= ",
+                "HADRON_JVM_OPTS=-Dx=y -Xmx96m",
+                "HADRON_JVM_OPTS=@flags",
+                "JAVA_TOOL_OPTIONS=-Xms1g",
+                "JDK_JAVA_OPTIONS=-XX:InitialRAMPercentage=10",
+                "_JAVA_OPTIONS=-XX:G1NewSizePercent=40"
+            })
+    void aUserWhoSizesTheHeapGetsNoOtherSizes(String setting) throws Exception {
+        String[] parts = setting.split("=", 2);
+        variables.put(parts[0], parts[1]);
+        assertThat(run(installed, "server", "start").lines())
+                .noneMatch(flag -> flag.startsWith("-Xms") || flag.contains("MaxNewSize"))
+                .endsWith("start");
     }
 
     @Test

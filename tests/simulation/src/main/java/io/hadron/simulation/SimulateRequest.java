@@ -54,6 +54,9 @@ final class SimulateRequest {
     @Option(names = "--heal")
     boolean heal;
 
+    @Option(names = "--dormant")
+    boolean dormant;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -89,7 +92,12 @@ final class SimulateRequest {
         if (heal && (added || mirror || workflows || schedules || ledger || disasters)) {
             throw new IllegalArgumentException("--heal takes no other mode");
         }
-        if (heal) {
+        if (dormant && (added || mirror || workflows || schedules || ledger || disasters || heal)) {
+            throw new IllegalArgumentException("--dormant takes no other mode");
+        }
+        if (dormant) {
+            options = options.withDormancy();
+        } else if (heal) {
             options = options.withHealing();
         } else if (disasters) {
             options = options.withDisasters();

@@ -18,6 +18,7 @@ import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.SimReader;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
+import io.hadron.simulation.cluster.DormantRun;
 import io.hadron.simulation.cluster.HealRun;
 import io.hadron.simulation.cluster.Nemesis;
 import io.hadron.simulation.cluster.RunPart;
@@ -77,6 +78,7 @@ public final class Simulation {
     private @Nullable PipelineRun pipeline;
     private @Nullable CompactionRun compaction;
     private @Nullable KafkaRun kafka;
+    private @Nullable DormantRun dormant;
 
     /** Replaces the plain load. */
     private @Nullable RunPart standalone;
@@ -158,6 +160,7 @@ public final class Simulation {
     private boolean isLong() {
         return options.load() == Load.PIPELINES
                 || options.load() == Load.HEAL
+                || options.load() == Load.DORMANT
                 || options.load().hasKafka()
                 || options.load().hasCompaction();
     }
@@ -198,6 +201,11 @@ public final class Simulation {
             var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
             standalone = new ScheduleRun(scene, plan);
             return;
+        }
+        if (options.load() == Load.DORMANT) {
+            var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
+            dormant = new DormantRun(scene, faults);
+            around.restWhile(dormant::clientsRest);
         }
         var producerIds = new AtomicLong();
         for (int i = count(3); i > 0; i--) {
@@ -293,6 +301,10 @@ public final class Simulation {
             standalone.heal();
             runUntil(() -> isQuiet() && cluster.leftovers().isEmpty());
             return;
+        }
+        if (dormant != null) {
+            runUntil(scheduler.now() + DormantRun.LAST_LULL_MS);
+            dormant.endLastLull();
         }
         producers.forEach(SimProducer::finish);
         members.forEach(SimMember::behave);

@@ -60,6 +60,9 @@ public record SimulationOptions(
         if (bug.needsDisasters()) {
             return Load.DISASTERS;
         }
+        if (bug.needsDormancy()) {
+            return Load.DORMANT;
+        }
         if (bug.needsHealing()) {
             return Load.HEAL;
         }
@@ -136,6 +139,10 @@ public record SimulationOptions(
         return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.HEAL);
     }
 
+    public SimulationOptions withDormancy() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.DORMANT);
+    }
+
     /** Draws the faults of the run. */
     Mixture mixture(Dice dice) {
         if (load == Load.HEAL) {
@@ -153,7 +160,7 @@ public record SimulationOptions(
         if (graphs || load == Load.SCHEDULES) {
             drawn = drawn.withSkewOfAtMost(WORKFLOW_SKEW_MS);
         }
-        return load.hasPlain() ? drawn : drawn.thinned(dice.split());
+        return (load.hasPlain() && load != Load.DORMANT) ? drawn : drawn.thinned(dice.split());
     }
 
     public boolean transactions() {
@@ -196,6 +203,7 @@ public record SimulationOptions(
                     case SCHEDULES -> " --schedules";
                     case DISASTERS -> " --disasters";
                     case LEDGER -> " --ledger";
+                    case DORMANT -> " --dormant";
                     case HEAL -> " --heal";
                     case MIRROR -> " --mirror";
                 }

@@ -31,8 +31,8 @@ class PlainSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(
-                322, 685, 613, 59, 619, 223, 118, 621, 41, 13, 372, 574, 28, 282, 304, 99, 688, 490,
-                391, 622, 448);
+                524, 632, 613, 59, 188, 619, 223, 407, 621, 41, 13, 227, 25, 372, 55, 28, 282, 659,
+                100, 76, 622, 496);
     }
 
     @Override

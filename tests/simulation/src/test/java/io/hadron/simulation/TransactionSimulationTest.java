@@ -21,6 +21,6 @@ class TransactionSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(17, 116, 35, 72, 370, 165);
+        return List.of(17, 80, 116, 120, 110, 160);
     }
 }

@@ -25,6 +25,6 @@ class TwoNodesSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(41, 31);
+        return List.of(136, 3, 31);
     }
 }

@@ -7,6 +7,7 @@ public enum Count {
     SYNCS("syncs", "syncs"),
     SYSTEM_CALLS("systemCalls", "system calls"),
     WAKES("wakes", "wakes"),
+    WAKES_OUTSIDE_SYNCS("wakesOutsideSyncs", "outside syncs"),
     KERNEL_COPIES("kernelCopies", "kernel copies"),
     LIBRARY_COPIES("libraryCopies", "library copies"),
     ALLOCATED("allocatedBytes", "allocated bytes"),

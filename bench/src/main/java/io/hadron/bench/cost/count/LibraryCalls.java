@@ -17,10 +17,14 @@ import java.util.Objects;
 /** The table in which {@code count-calls.c} counts the syncs and copies of one process. */
 final class LibraryCalls implements AutoCloseable {
     static final List<Count> COUNTS =
-            List.of(Count.SYNCS, Count.KERNEL_COPIES, Count.LIBRARY_COPIES);
+            List.of(
+                    Count.SYNCS,
+                    Count.KERNEL_COPIES,
+                    Count.LIBRARY_COPIES,
+                    Count.WAKES_OUTSIDE_SYNCS);
 
     private static final String SOURCE = "count-calls.c";
-    private static final int SLOT_BYTES = 3 * Long.BYTES;
+    private static final int SLOT_BYTES = 5 * Long.BYTES;
     private static final long THREAD_IDS = 1 << 22;
 
     private final Path file;
@@ -75,9 +79,14 @@ final class LibraryCalls implements AutoCloseable {
         return slot(thread).getLong();
     }
 
+    /** Completes the counts of a thread, whose wakes and system calls were just read. */
     void read(int thread, Map<Count, Long> into) throws IOException {
         ByteBuffer slot = slot(thread);
-        COUNTS.forEach(count -> into.put(count, slot.getLong()));
+        into.put(Count.SYNCS, slot.getLong());
+        into.put(Count.KERNEL_COPIES, slot.getLong());
+        into.put(Count.LIBRARY_COPIES, slot.getLong());
+        into.put(Count.WAKES_OUTSIDE_SYNCS, into.getOrDefault(Count.WAKES, 0L) - slot.getLong());
+        into.computeIfPresent(Count.SYSTEM_CALLS, (_, calls) -> calls - slot.getLong());
     }
 
     private ByteBuffer slot(long thread) throws IOException {

@@ -47,7 +47,6 @@ final class ThreadCounts implements AutoCloseable {
             long nanos = Long.parseLong(Files.readString(task.resolve("schedstat")).split(" ")[0]);
             values.put(Count.PROCESSOR, nanos / 1000);
         }
-        calls.read(id, values);
         for (var event : instruments.events().entrySet()) {
             PerfEvent.Counter counter = counters.get(event.getKey());
             if (counter == null) {
@@ -56,6 +55,7 @@ final class ThreadCounts implements AutoCloseable {
             }
             values.put(event.getKey(), counter.read());
         }
+        calls.read(id, values);
     }
 
     private static String field(String status, String name) {

@@ -20,7 +20,7 @@ record KafkaWork(Scene scene, Door door) {
             case RECORD, BATCH -> sending(producer(config()), unit.records());
             case HANDLED -> handled();
             case TRANSACTION -> transaction();
-            case STAGE, IDLE -> throw new IllegalArgumentException("no such work: " + unit);
+            case STAGE, BULK, IDLE -> throw new IllegalArgumentException("no such work: " + unit);
         };
     }
 

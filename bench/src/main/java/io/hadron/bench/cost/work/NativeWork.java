@@ -24,11 +24,13 @@ record NativeWork(Scene scene, Door door) {
             case HANDLED -> handled(value);
             case TRANSACTION -> transaction(value);
             case STAGE -> stage(value);
-            case BATCH -> {
+            case BATCH, BULK -> {
                 // Unlike a bare socket, the publisher waits until the leader serves.
                 publisher().publish(Event.record(null, value));
                 yield new WholeBatches(
-                        scene.own(door.connect(door.member().port())), scene.partition().group());
+                        scene.own(door.connect(door.member().port())),
+                        scene.partition().group(),
+                        unit);
             }
             case IDLE -> throw new IllegalArgumentException("an idle connection does no work");
         };

@@ -15,6 +15,8 @@ public enum Unit {
     STAGE(1),
     /** One request publishes many records. */
     BATCH(64),
+    /** One request is a large commit by itself. Only on the native path. */
+    BULK(768),
     /** One connection stays open for a minute. */
     IDLE(0);
 

@@ -29,12 +29,15 @@ final class WholeBatches implements Work {
     private final ProduceRequest request;
     private final AllocateProducerResponse producer;
     private final byte[] value = Unit.value();
-    private final ByteBuffer room = ByteBuffer.allocate(2 * Unit.BATCH.payloadBytes());
+    private final ByteBuffer room;
+    private final Unit unit;
     private long correlation;
     private int sequence;
 
-    WholeBatches(Socket socket, long group) throws IOException, FrameException {
+    WholeBatches(Socket socket, long group, Unit unit) throws IOException, FrameException {
         this.socket = socket;
+        this.unit = unit;
+        room = ByteBuffer.allocate(2 * unit.payloadBytes());
         request =
                 ProduceRequest.newBuilder()
                         .setGroup(group)
@@ -54,7 +57,7 @@ final class WholeBatches implements Work {
     public void next() throws IOException, FrameException {
         try (BatchCodec codec = new BatchCodec()) {
             BatchBuilder batch = new BatchBuilder(codec).begin(room.clear());
-            while (batch.recordCount() < Unit.BATCH.records()) {
+            while (batch.recordCount() < unit.records()) {
                 if (!batch.tryAppend(System.currentTimeMillis(), null, value, List.of())) {
                     throw new IllegalStateException("no room for a batch");
                 }
@@ -71,7 +74,7 @@ final class WholeBatches implements Work {
             if (stored.getDuplicate()) {
                 throw new IOException("the node took a new batch for a retry");
             }
-            sequence += Unit.BATCH.records();
+            sequence += unit.records();
         }
     }
 

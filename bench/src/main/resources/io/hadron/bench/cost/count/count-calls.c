@@ -1,22 +1,25 @@
 /*
- * Counts the syncs and the copied bytes of each thread. Loaded with LD_PRELOAD, and read by LibraryCalls.java.
- * The sparse file COUNT_CALLS_FILE has one slot for each thread id.
+ * Counts the syncs, the sleeps inside them, and the copied bytes of each thread. Loaded with LD_PRELOAD, and read by
+ * LibraryCalls.java. The sparse file COUNT_CALLS_FILE has one slot for each thread id.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <stdarg.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 
-/* The headers of the wrapped functions stay out: their types differ between C libraries. */
+/* The headers of reads and writes stay out: their types differ between C libraries. */
 long syscall(long number, ...);
 
-enum { THREAD_IDS = 1 << 22, SMALLEST_MEMCPY = 1024, ZERO_PROBE = 1024 };
+enum { THREAD_IDS = 1 << 22, FILES = 1 << 20, SMALLEST_MEMCPY = 1024, ZERO_PROBE = 1024 };
 
-struct slot { int64_t syncs, kernel_bytes, memcpy_bytes; };
+/* own_calls are the system calls of this library, which the reader subtracts. */
+struct slot { int64_t syncs, kernel_bytes, memcpy_bytes, sync_sleeps, own_calls; };
 
 /* Thread id 0 does not exist. Its place is the header. */
 static union { struct slot slot; struct { int64_t loaded, ignored_file; } header; } *table;
@@ -44,27 +47,75 @@ static int is_zeros(const char *bytes, ssize_t size) {
     return size >= ZERO_PROBE && memcmp(bytes, zeros, ZERO_PROBE) == 0;
 }
 
-#define WRAP(type, name, parameters, arguments, counts, field, amount) \
-    type name parameters {                                             \
-        static type (*real) parameters;                                \
-        if (!real) real = dlsym(RTLD_NEXT, #name);                     \
-        type result = real arguments;                                  \
-        if (table && (counts)) own_slot()->field += amount;            \
-        return result;                                                 \
+static long sleeps(void) {
+    struct rusage usage;
+    getrusage(RUSAGE_THREAD, &usage);
+    own_slot()->own_calls++;
+    return usage.ru_nvcsw;
+}
+
+static void count_sync(int file, long sleeps_before) {
+    own_slot()->sync_sleeps += sleeps() - sleeps_before;
+    own_slot()->syncs += file != table->header.ignored_file;
+}
+
+/* Whether each write to a descriptor is a sync. */
+static char writes_sync[FILES];
+
+static int is_file(int file) { return file >= 0 && file < FILES; }
+
+#define REAL(type, name, parameters) \
+    static type (*real) parameters;  \
+    if (!real) real = dlsym(RTLD_NEXT, #name)
+
+#define OPEN(name, parameters, arguments)                                  \
+    int name parameters {                                                  \
+        REAL(int, name, parameters);                                       \
+        va_list more;                                                      \
+        va_start(more, flags);                                             \
+        int mode = va_arg(more, int);                                      \
+        va_end(more);                                                      \
+        int file = real arguments;                                         \
+        if (is_file(file)) writes_sync[file] = (flags & O_DSYNC) != 0;     \
+        return file;                                                       \
     }
-#define SYNC(name) WRAP(int, name, (int f), (f), f != table->header.ignored_file, syncs, 1)
-#define COPY(name, parameters, arguments) WRAP(ssize_t, name, parameters, arguments, result > 0, kernel_bytes, result)
+
+OPEN(open, (const char *path, int flags, ...), (path, flags, mode))
+OPEN(open64, (const char *path, int flags, ...), (path, flags, mode))
+OPEN(openat, (int dir, const char *path, int flags, ...), (dir, path, flags, mode))
+OPEN(openat64, (int dir, const char *path, int flags, ...), (dir, path, flags, mode))
+
+int close(int file) {
+    REAL(int, close, (int));
+    if (is_file(file)) writes_sync[file] = 0;
+    return real(file);
+}
+
+#define WRAP(type, name, parameters, arguments, is_sync, is_copy)               \
+    type name parameters {                                                      \
+        REAL(type, name, parameters);                                           \
+        long before = table && (is_sync) ? sleeps() : -1;                       \
+        type result = real arguments;                                           \
+        if (before >= 0) count_sync(f, before);                                 \
+        if (table && result > 0 && (is_copy)) own_slot()->kernel_bytes += result; \
+        return result;                                                          \
+    }
+#define SYNC(name) WRAP(int, name, (int f), (f), 1, 0)
+#define COPY(name, parameters, arguments) WRAP(ssize_t, name, parameters, arguments, 0, 1)
+#define WRITE(name, parameters, arguments, is_copy) \
+    WRAP(ssize_t, name, parameters, arguments, is_file(f) && writes_sync[f], is_copy)
 
 SYNC(fsync)
 SYNC(fdatasync)
-WRAP(ssize_t, write, (int f, void *b, size_t n), (f, b, n), result > 0 && !is_zeros(b, result), kernel_bytes, result)
+WRITE(write, (int f, void *b, size_t n), (f, b, n), !is_zeros(b, result))
+WRITE(pwrite, (int f, void *b, size_t n, int64_t at), (f, b, n, at), !is_zeros(b, result))
+WRITE(pwrite64, (int f, void *b, size_t n, int64_t at), (f, b, n, at), !is_zeros(b, result))
+WRITE(writev, (int f, void *v, int n), (f, v, n), 1)
+WRITE(pwritev, (int f, void *v, int n, int64_t at), (f, v, n, at), 1)
 COPY(read, (int f, void *b, size_t n), (f, b, n))
 COPY(readv, (int f, void *v, int n), (f, v, n))
-COPY(writev, (int f, void *v, int n), (f, v, n))
 COPY(pread, (int f, void *b, size_t n, int64_t at), (f, b, n, at))
 COPY(pread64, (int f, void *b, size_t n, int64_t at), (f, b, n, at))
-COPY(pwrite, (int f, void *b, size_t n, int64_t at), (f, b, n, at))
-COPY(pwrite64, (int f, void *b, size_t n, int64_t at), (f, b, n, at))
 COPY(recv, (int f, void *b, size_t n, int flags), (f, b, n, flags))
 COPY(send, (int f, void *b, size_t n, int flags), (f, b, n, flags))
 COPY(recvmsg, (int f, void *message, int flags), (f, message, flags))

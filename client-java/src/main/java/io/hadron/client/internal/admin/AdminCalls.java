@@ -131,6 +131,11 @@ public final class AdminCalls implements Admin {
     }
 
     @Override
+    public List<Integer> dormantPartitions(ObjectRef stream) {
+        return schema.dormantPartitions(stream);
+    }
+
+    @Override
     public List<GroupInfo> groups(String namespace) {
         return groups.list(namespace);
     }

@@ -87,6 +87,18 @@ final class SchemaCalls {
         return description(first, all);
     }
 
+    List<Integer> dormantPartitions(ObjectRef stream) {
+        DescribeRequest request =
+                DescribeRequest.newBuilder().setObject(FromWire.wire(stream)).build();
+        return calls
+                .call(Method.DESCRIBE, request, DescribeResponse.parser())
+                .getPartitionsList()
+                .stream()
+                .filter(PartitionStatus::getDormant)
+                .map(PartitionStatus::getIndex)
+                .toList();
+    }
+
     private static ObjectDescription description(
             DescribeResponse first, List<DescribeResponse> answers) {
         Map<Integer, PartitionStatus> partitions = new TreeMap<>();

@@ -230,7 +230,8 @@ public final class LeaderSeeker {
             return false;
         }
         PartitionInfo now = known.getPartitions(partition);
-        return now.getTerm() > route.term()
+        // The stand-in of a dormant partition begins its term only when a request reaches it.
+        return now.getTerm() >= route.term()
                 && !now.getLeader().isEmpty()
                 && !now.getLeader().equals(route.node());
     }

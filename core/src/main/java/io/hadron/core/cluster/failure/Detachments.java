@@ -1,10 +1,14 @@
 package io.hadron.core.cluster.failure;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataCommand.TermChange;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.leadership.LeaderChoice;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.cluster.quorum.Stranded;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import java.util.Collection;
 import java.util.List;
@@ -52,6 +56,17 @@ public final class Detachments {
                         changes.accept(TermChange.leader(pair.data(), next.leader()));
                     }
                 })
+                .toList();
+    }
+
+    /** The dormant partitions of detached nodes. Those nodes could not wake them. */
+    public static List<ControlGroupId> dormant(MetadataView view, Set<NodeId> detached) {
+        return view.controlGroups().stream()
+                .filter(group ->
+                        group.isDormant()
+                                && group.kind() == ControlGroupKind.SPC
+                                && detached.contains(Dormancy.contact(view, group)))
+                .map(ControlGroup::id)
                 .toList();
     }
 }

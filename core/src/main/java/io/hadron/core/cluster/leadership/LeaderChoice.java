@@ -88,14 +88,14 @@ public final class LeaderChoice {
         return pair != null && pair.groups().stream().anyMatch(group -> inUse.contains(group.id()));
     }
 
-    /** New leaders for all partitions that lost nodes lead, where there is a candidate. */
+    /** New leaders for the awake partitions that lost nodes lead, where there is a candidate. */
     public static List<NewLeader> choose(
             MetadataView view,
             Collection<NodeId> lost,
             Map<NodeId, Map<ControlGroupId, LogEnd>> survey) {
         LeaderSpread spread = new LeaderSpread(view);
         List<NewLeader> chosen = new ArrayList<>();
-        for (GroupPair pair : GroupPair.ledBy(view, lost)) {
+        for (GroupPair pair : GroupPair.awakeLedBy(view, lost)) {
             List<NodeId> able = pair.leaders(node -> view.isUp(node) && !lost.contains(node));
             NodeId next = spread.least(pair.stream(), furthest(pair, able, survey));
             if (next != null) {
@@ -127,6 +127,7 @@ public final class LeaderChoice {
             MetadataView view, BiPredicate<NodeId, NodeId> connected, Collection<NodeId> suspects) {
         List<ControlGroup> affected = new ArrayList<>(view.unsettledControlGroups());
         suspects.forEach(node -> affected.addAll(view.controlGroupsOn(node)));
+        affected.removeIf(ControlGroup::isDormant);
         LeaderSpread spread = new LeaderSpread(view);
         Reach reach = new Reach(view, connected);
         List<MetadataCommand.TermChange> changes = new ArrayList<>();

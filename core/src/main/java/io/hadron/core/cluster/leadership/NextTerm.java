@@ -28,7 +28,8 @@ public record NextTerm(MetadataView view, ControlGroup now) {
      */
     public @Nullable TermChange ledBy(@Nullable NodeId leader) {
         if (leader == null) {
-            return TermChange.leader(now, now.leader());
+            // A restarted leader asks for this, but a dormant partition waits for its first use.
+            return now.isDormant() ? null : TermChange.leader(now, now.leader());
         }
         if (!now.countsForRecovery(leader)) {
             return null;

@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.machine;
 
 import io.hadron.core.cluster.AccessCommand;
+import io.hadron.core.cluster.DormancyCommand;
 import io.hadron.core.cluster.HealCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -38,6 +39,8 @@ public final class AccessLevel {
                 || isEarlyWorkflow(view, command)
                 || isEarlyPause(view, command)
                 || isEarlyHealing(view, command)
+                || (command instanceof DormancyCommand
+                        && view.featureLevel() < FeatureLevel.JOURNAL)
                 || isEarlyQuotaOrKeySet(view, command)
                 || isEarlyWorkSetting(view, command)
                 || (command instanceof MetadataCommand.ApplyChangeSet named
@@ -65,6 +68,9 @@ public final class AccessLevel {
     }
 
     private static String need(MetadataView view, MetadataCommand command) {
+        if (command instanceof DormancyCommand) {
+            return "dormant partitions need feature level " + FeatureLevel.JOURNAL;
+        }
         if (isEarlyHealing(view, command)) {
             return "healing and maintenance need feature level " + FeatureLevel.SURVIVAL;
         }

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.machine;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataCommand.GroupTerm;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.quorum.GroupPair;
@@ -41,7 +42,12 @@ final class GroupEdits {
         started.add(after);
     }
 
+    /** Changes the learners within the term. A vacant partition needs a new term to fill them. */
     void relearn(GroupPair pair, List<NodeId> learners) {
+        if (pair.isDormant() && Dormancy.isVacant(editor.state(), pair.data())) {
+            start(pair, Dormancy.contact(editor.state(), pair.data()), pair.replicas(), learners);
+            return;
+        }
         pair.groups().forEach(group -> relearn(group, group.withLearners(learners)));
     }
 

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.machine;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.cluster.state.MetadataState;
@@ -10,6 +11,7 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,15 @@ final class GroupRules {
                 ControlGroup was = before.controlGroup(group.id());
                 if (was != null) {
                     checkStep(was, group, transition.outcome());
+                    Invariant.check(
+                            !Dormancy.isVacant(after, was)
+                                    || group.term() > was.term()
+                                    || Objects.equals(group.dormant(), was.dormant()),
+                            "a vacant partition wakes in a new term");
                 }
+                Invariant.check(
+                        !group.isDormant() || (group.isEstablished() && group.learners().isEmpty()),
+                        "only a settled partition is dormant");
                 checkPair(GroupPair.of(after, group.id()));
             }
         }
@@ -100,5 +110,8 @@ final class GroupRules {
                         && new TreeSet<>(consumers.replicas())
                                 .equals(new TreeSet<>(pair.replicas())),
                 "a consumer control group has the leader, replicas and learners of its partition");
+        Invariant.check(
+                consumers.isDormant() == pair.isDormant(),
+                "a consumer control group is dormant with its partition");
     }
 }

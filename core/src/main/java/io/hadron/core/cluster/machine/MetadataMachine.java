@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.machine;
 
 import io.hadron.core.cluster.AccessCommand;
+import io.hadron.core.cluster.DormancyCommand;
 import io.hadron.core.cluster.HealCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.AllocateProducerIds;
@@ -85,6 +86,9 @@ public final class MetadataMachine {
                     case HealCommand early when AccessLevel.isTooNew(state, early) ->
                             AccessLevel.refusal(state, early);
                     case HealCommand heal -> new HealApplier(state, editor, heal).apply();
+                    case DormancyCommand early when AccessLevel.isTooNew(state, early) ->
+                            AccessLevel.refusal(state, early);
+                    case DormancyCommand dormancy -> new DormancyApplier(editor).apply(dormancy);
                     case MirrorCommand early when AccessLevel.isTooNew(state, early) ->
                             AccessLevel.refusal(state, early);
                     case MirrorCommand.Report report ->

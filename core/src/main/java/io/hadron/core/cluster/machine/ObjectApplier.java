@@ -33,6 +33,7 @@ import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StreamSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -45,6 +46,9 @@ final class ObjectApplier {
     private final ChangeSet.Options options;
     private final long timeMs;
     private final int ownedReplicas;
+
+    /** Their partitions wake at the end, since the stream may be deleted too. */
+    private final List<SchemaObject> removedReaders = new ArrayList<>();
 
     ObjectApplier(
             MetadataState before, MetadataEditor editor, ChangeSet.Options options, long timeMs) {
@@ -61,6 +65,7 @@ final class ObjectApplier {
      */
     void finish() {
         partitions.finish();
+        removedReaders.forEach(reader -> DormancyApplier.wakeFor(editor, reader));
     }
 
     AppliedChange delete(ObjectRef ref) {
@@ -190,6 +195,7 @@ final class ObjectApplier {
         GroupInfo group = new GroupInfo(meta, ref.qualified(), stream.id(), spec);
         editor.put(group);
         editor.emit(new MetadataEvent.GroupCreated(group));
+        DormancyApplier.wakeFor(editor, group);
         partitions.addConsumers(stream);
         return group;
     }
@@ -205,6 +211,7 @@ final class ObjectApplier {
                 new PipelineInfo(meta, ref.qualified(), input.id(), spec, wanted.mirror());
         editor.put(pipeline);
         editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+        DormancyApplier.wakeFor(editor, pipeline);
         partitions.addConsumers(input);
         return pipeline;
     }
@@ -215,6 +222,7 @@ final class ObjectApplier {
         ScheduleInfo schedule = ScheduleInfo.created(meta, ref.qualified(), stream, spec);
         editor.put(schedule);
         editor.emit(new MetadataEvent.ScheduleChanged(schedule));
+        DormancyApplier.wakeFor(editor, schedule);
         return schedule;
     }
 
@@ -254,6 +262,10 @@ final class ObjectApplier {
                     AccessEdits.endSessions(editor, issuer.id().value());
                 }
             }
+        }
+        // A deployment may stamp new labels on all objects.
+        if (next instanceof PipelineInfo || !changed(now, now.meta(), target).equals(now)) {
+            DormancyApplier.wakeFor(editor, next);
         }
         if (now instanceof StreamInfo before && next instanceof StreamInfo after) {
             partitions.add(after, before.spec().partitions());
@@ -352,11 +364,17 @@ final class ObjectApplier {
             }
             case WorkInfo work -> removeOwned(work, Set.of());
             case StreamInfo stream -> partitions.remove(stream);
-            case GroupInfo group -> partitions.remove(group);
+            case GroupInfo group -> {
+                partitions.remove(group);
+                removedReaders.add(group);
+            }
             case LinkInfo _ -> {}
             case RoleInfo _ -> editor.rightsChanged();
             case IssuerInfo issuer -> AccessEdits.endSessions(editor, issuer.id().value());
-            case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+            case PipelineInfo pipeline -> {
+                editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+                removedReaders.add(pipeline);
+            }
             case ScheduleInfo schedule -> editor.emit(new MetadataEvent.ScheduleChanged(schedule));
         }
     }

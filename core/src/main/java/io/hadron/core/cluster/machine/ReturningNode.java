@@ -40,7 +40,8 @@ final class ReturningNode {
 
     /**
      * Starts a term wherever the old process led, so that a leader recovers its unfinished writes:
-     * another member that is up, if there is one.
+     * another member that is up, if there is one. Dormant partitions are left alone, unless the
+     * node has lost data.
      *
      * @param loss if the store may lack any data, the node becomes a learner
      * @return the number of control groups that the node leads in a new term
@@ -48,7 +49,7 @@ final class ReturningNode {
     int startTerms(Loss loss, long timeMs) {
         List<GroupPair> pairs =
                 loss == Loss.NOTHING
-                        ? GroupPair.ledBy(editor.state(), List.of(node))
+                        ? GroupPair.awakeLedBy(editor.state(), List.of(node))
                         : GroupPair.on(editor.state(), node);
         for (GroupPair pair : pairs) {
             if (loss == Loss.UNSYNCED && !pair.isNew() && pair.countsAlone(node)) {

@@ -206,6 +206,9 @@ final class LeaderPlanner {
      * cannot do so in time for all partitions of a large cluster.
      */
     boolean hasWorthyMove(GroupPair pair, Aim aim) {
+        if (pair.isDormant()) {
+            return false; // its leader has no load
+        }
         for (NodeId node : pair.replicas()) {
             if (led.serves(aim, pair.stream(), pair.leader(), node) && takesLeaders(node, true)) {
                 return true;

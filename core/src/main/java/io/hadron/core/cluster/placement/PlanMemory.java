@@ -73,7 +73,11 @@ public final class PlanMemory {
             ControlGroup was = before.controlGroup(group.id());
             boolean sameSet = was != null && was.replicas().equals(group.replicas());
             evenReplicas &= sameSet;
-            evenLeaders &= was != null && sameSet && was.leader().equals(group.leader());
+            evenLeaders &=
+                    was != null
+                            && sameSet
+                            && was.leader().equals(group.leader())
+                            && (group.isDormant() || !was.isDormant());
         }
         return true;
     }

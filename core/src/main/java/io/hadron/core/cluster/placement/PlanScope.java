@@ -56,7 +56,7 @@ final class PlanScope {
 
     private boolean isCalm(GroupPair pair, StreamInfo stream) {
         return pair.isEstablished()
-                && view.isUp(pair.leader())
+                && (pair.isDormant() || view.isUp(pair.leader()))
                 && desired.isInPlace(pair, stream.spec().replicas())
                 && !desired.isUneven(pair, Aim.STREAM)
                 && !leaders.hasWorthyMove(pair, Aim.STREAM);

@@ -193,7 +193,11 @@ public final class Rebalancer {
             return;
         }
         boolean able = pair.mayLead(pair.leader(), pair.replicas(), pair.learners());
-        if (!able || !view.isUp(pair.leader())) {
+        boolean sleepsOn =
+                pair.isDormant()
+                        && stream != null
+                        && desired.isInPlace(pair, stream.spec().replicas());
+        if (!sleepsOn && (!able || !view.isUp(pair.leader()))) {
             leaders.replaceLeader(pair);
             return;
         }

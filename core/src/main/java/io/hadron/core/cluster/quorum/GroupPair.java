@@ -50,10 +50,22 @@ public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
 
     /** The pairs that these nodes lead, in {@link #ORDER}. */
     public static List<GroupPair> ledBy(MetadataView view, Collection<NodeId> nodes) {
+        return ledBy(view, nodes, _ -> true);
+    }
+
+    /** As {@link #ledBy}, without the dormant ones. */
+    public static List<GroupPair> awakeLedBy(MetadataView view, Collection<NodeId> nodes) {
+        return ledBy(view, nodes, group -> !group.isDormant());
+    }
+
+    private static List<GroupPair> ledBy(
+            MetadataView view, Collection<NodeId> nodes, Predicate<ControlGroup> wanted) {
         List<ControlGroup> led = new ArrayList<>();
         for (NodeId node : nodes) {
             for (ControlGroup group : view.controlGroupsOn(node)) {
-                if (group.kind() == ControlGroupKind.SPC && group.leader().equals(node)) {
+                if (group.kind() == ControlGroupKind.SPC
+                        && group.leader().equals(node)
+                        && wanted.test(group)) {
                     led.add(group);
                 }
             }
@@ -119,6 +131,10 @@ public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
 
     public List<NodeId> learners() {
         return data.learners();
+    }
+
+    public boolean isDormant() {
+        return data.isDormant();
     }
 
     public boolean isEstablished() {

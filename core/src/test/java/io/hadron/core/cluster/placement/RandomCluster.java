@@ -61,9 +61,9 @@ final class RandomCluster {
         return digest.value();
     }
 
-    /** The build that gave the pinned digest printed control groups without their losses. */
+    /** The build that gave the pinned digest printed control groups without losses and marks. */
     private void note(String text) {
-        digest.add(text.replace(", losses=[]", ""));
+        digest.add(text.replace(", losses=[], dormant=null", ""));
     }
 
     private void join() {

@@ -129,7 +129,8 @@ final class FrameReader {
     void shrink() {
         ByteBuf last = chunks.peekLast();
         if (last != null && last.readableBytes() < last.capacity() / 8) {
-            ByteBuf copy = last.copy();
+            ByteBuf copy =
+                    socket.channel().alloc().directBuffer(last.readableBytes()).writeBytes(last);
             chunks.removeLast().release();
             chunks.add(copy);
         }

@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ProduceResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Counts requests by their key and by one error of their answer. Any thread. */
@@ -23,7 +25,30 @@ final class RequestMeters {
     }
 
     void count(ApiKeys key, @Nullable AbstractResponse response) {
-        counter(key, response == null ? Errors.NONE : errorOf(response)).increment();
+        counter(key, response == null || isPlainSuccess(response) ? Errors.NONE : errorOf(response))
+                .increment();
+    }
+
+    /** Spares the two frequent answers the library's table of all errors. */
+    private static boolean isPlainSuccess(AbstractResponse response) {
+        int codes = 0;
+        if (response instanceof ProduceResponse produced) {
+            for (var topic : produced.data().responses()) {
+                for (var partition : topic.partitionResponses()) {
+                    codes |= partition.errorCode();
+                }
+            }
+        } else if (response instanceof FetchResponse fetched) {
+            codes = fetched.data().errorCode();
+            for (var topic : fetched.data().responses()) {
+                for (var partition : topic.partitions()) {
+                    codes |= partition.errorCode();
+                }
+            }
+        } else {
+            return false;
+        }
+        return codes == 0;
     }
 
     static Set<Errors> errorsIn(AbstractResponse response) {

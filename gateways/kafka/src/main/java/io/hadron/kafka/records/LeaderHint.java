@@ -1,5 +1,6 @@
 package io.hadron.kafka.records;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -23,7 +24,7 @@ record LeaderHint(Node broker, int epoch) {
         if (known == null) {
             return null;
         }
-        Node broker = Brokers.find(view, known.leader());
+        Node broker = Brokers.find(view, Dormancy.contact(view, known));
         return broker == null ? null : new LeaderHint(broker, Topics.leaderEpoch(known.term()));
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.kafka.share;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -20,7 +21,7 @@ record PartitionId(Uuid topic, int index) {
         if (group == null) {
             return null;
         }
-        Node broker = Brokers.find(view, group.leader());
+        Node broker = Brokers.find(view, Dormancy.contact(view, group));
         return broker == null ? null : new Leader(broker, Topics.leaderEpoch(group.term()));
     }
 }

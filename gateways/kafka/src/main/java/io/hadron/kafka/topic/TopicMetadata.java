@@ -1,5 +1,6 @@
 package io.hadron.kafka.topic;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -164,8 +165,9 @@ final class TopicMetadata {
                 partition.isrNodes().add(replica.value());
             }
         }
-        return brokers.containsKey(group.leader().value())
-                ? partition.setLeaderId(group.leader().value())
+        int leader = Dormancy.contact(view, group).value();
+        return brokers.containsKey(leader)
+                ? partition.setLeaderId(leader)
                 : partition.setLeaderId(-1).setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
     }
 }

@@ -126,7 +126,7 @@ public final class Restore {
                     .checkSpace(
                             Stream.concat(
                                             absent.stream().map(draft -> load(draft, expiry)),
-                                            states(absent, Attachment::bytes).stream())
+                                            states(absent, SavedPipelines::diskBytes).stream())
                                     .toList());
         }
         call.say(

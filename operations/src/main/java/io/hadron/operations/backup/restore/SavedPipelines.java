@@ -4,6 +4,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.progress.StateTransfers;
 import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
@@ -14,6 +15,7 @@ import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.proto.ErrorCode;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +24,16 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The states of the pipelines in a point: one attachment for each partition of their inputs. */
 final class SavedPipelines {
     private static final int ATTEMPTS = 5;
+    private static final long ROW_BYTES = 250;
+
+    /** The time that a leader may need for each instance of a round. */
+    private static final Duration INSTANCE_TIME = Duration.ofNanos(500_000);
 
     private final Map<Long, String> streams = new HashMap<>();
     private final Map<ObjectRef, List<Attachment>> states = new HashMap<>();
@@ -87,6 +94,11 @@ final class SavedPipelines {
         return state.facts().path("open").asLong();
     }
 
+    /** Estimates the space for the logged pages, and for the rows that they become. */
+    static long diskBytes(Attachment state) {
+        return state.bytes() + ROW_BYTES * open(state);
+    }
+
     static long heapBytes(Attachment state) {
         return state.facts().path("heapBytes").asLong();
     }
@@ -95,7 +107,7 @@ final class SavedPipelines {
     void install(Call call, AttachmentReader pages, Attachment state, LongConsumer done) {
         for (int attempt = 1; ; attempt++) {
             try {
-                send(StateTransfers.of(call.admin()), pages, state, done);
+                send(call, pages, state, done);
                 return;
             } catch (HadronException e) {
                 // A new leader needs a new session, from the first page on.
@@ -117,8 +129,8 @@ final class SavedPipelines {
         }
     }
 
-    private void send(
-            StateTransfers cluster, AttachmentReader pages, Attachment state, LongConsumer done) {
+    private void send(Call call, AttachmentReader pages, Attachment state, LongConsumer done) {
+        StateTransfers cluster = StateTransfers.of(call.admin());
         var target =
                 new StateTransfers.Target(
                         input(state),
@@ -128,7 +140,8 @@ final class SavedPipelines {
         OptionalLong open = OptionalLong.empty();
         for (int index = 0; index < state.chunks(); index++) {
             ByteBuffer page = pages.read(state, index);
-            open = cluster.install(target, index, page);
+            int number = index;
+            open = patiently(call, state, () -> cluster.install(target, number, page));
             done.accept(page.remaining());
         }
         if (!open.equals(OptionalLong.of(open(state)))) {
@@ -139,6 +152,23 @@ final class SavedPipelines {
                             + " open instances of partition "
                             + target.partition(),
                     "add --give-up, and then choose another point with --at");
+        }
+    }
+
+    /** The last page is answered when all instances are in place, which may take minutes. */
+    private OptionalLong patiently(Call call, Attachment state, Supplier<OptionalLong> page) {
+        Deadline deadline = Deadline.after(INSTANCE_TIME.multipliedBy(open(state)));
+        while (true) {
+            try {
+                return page.get();
+            } catch (HadronException e) {
+
+                if (deadline.isOver()
+                        || (e.code() != ErrorCode.TIMEOUT && e.code() != ErrorCode.UNAVAILABLE)) {
+                    throw e;
+                }
+                call.say("Still waiting for " + owner(state) + ": " + e.fault().message());
+            }
         }
     }
 }

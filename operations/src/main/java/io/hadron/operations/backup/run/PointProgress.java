@@ -74,7 +74,16 @@ final class PointProgress {
                                                 row.owner() == ProgressRow.Owner.PIPELINE
                                                         && wanted.contains(owner(row).toString())))
                         .toList();
-        warnings = Stream.concat(warnings.stream(), more.warnings().stream()).distinct().toList();
+        warnings =
+                Stream.concat(
+                                warnings.stream(),
+                                more.warnings().stream()
+                                        .filter(warning ->
+                                                wanted.stream()
+                                                        .anyMatch(ref ->
+                                                                warning.startsWith(ref + " "))))
+                        .distinct()
+                        .toList();
         return Stream.concat(reading.answers().stream(), more.answers().stream()).toList();
     }
 

@@ -1,9 +1,11 @@
 package io.hadron.server.api.leaders;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.wire.NodeInfo;
@@ -68,12 +70,16 @@ public record LeaderListing(MetadataView view, int maxRecordBytes) {
         return info;
     }
 
-    /** A leader that is down is left out, so that clients do not connect to it. */
+    /**
+     * A leader that is down is left out, so that clients do not connect to it. A stand-in counts as
+     * a ready leader, so that they ask it.
+     */
     PartitionInfo partition(ControlGroup group) {
+        NodeId leader = Dormancy.contact(view, group);
         return PartitionInfo.newBuilder()
                 .setIndex(group.partition())
                 .setGroup(group.id().value())
-                .setLeader(view.isUp(group.leader()) ? group.leader().toString() : "")
+                .setLeader(view.isUp(leader) ? leader.toString() : "")
                 .setTerm(group.term())
                 .setRecovering(!group.isEstablished())
                 .build();

@@ -1,5 +1,6 @@
 package io.hadron.server.api.leaders;
 
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -39,15 +40,24 @@ public final class LeaderNews {
                         || before.view().nodes().size() != now.view().nodes().size();
         if (otherNodes) {
             before.view().nodes().stream()
-                    .filter(node -> node.isUp() != now.view().isUp(node.id()))
+                    .filter(node ->
+                            node.isUp() != now.view().isUp(node.id())
+                                    || hasRestarted(node.id(), node.session()))
                     .forEach(node -> touchLedBy(node.id()));
         }
         this.newAddresses = otherNodes && !before.nodes().equals(nodes());
     }
 
+    private boolean hasRestarted(NodeId id, long session) {
+        var node = now.view().node(id);
+        return node != null && node.session() != session;
+    }
+
+    /** The stand-in of a vacant partition depends on all its replicas. */
     private void touchLedBy(NodeId node) {
         now.view().controlGroupsOn(node).stream()
-                .filter(group -> group.leader().equals(node))
+                .filter(group ->
+                        group.leader().equals(node) || Dormancy.isVacant(now.view(), group))
                 .forEach(this::touch);
     }
 

@@ -64,6 +64,11 @@ public interface Node extends Holder {
     /** Sets an environment variable for the node's next start. */
     void set(String variable, String value);
 
+    /** Like {@link #set}, for a setting that released versions would refuse. */
+    default void setForToday(String variable, String value) {
+        set(variable, value);
+    }
+
     /** Returns an environment variable that was set for the node. */
     default String setting(String variable) {
         throw new UnsupportedOperationException("the settings of a container apply only inside it");

@@ -36,6 +36,7 @@ final class ProcessNode implements Node {
     private final Path home;
     private final LongConsumer started;
     private final Map<String, String> settings = new ConcurrentSkipListMap<>();
+    private final Map<String, String> todaysSettings = new ConcurrentSkipListMap<>();
     private List<String> prefix = List.of();
     private volatile String installed = "";
     private volatile String heapFlag = "";
@@ -78,6 +79,11 @@ final class ProcessNode implements Node {
     @Override
     public void set(String variable, String value) {
         settings.put(variable, value);
+    }
+
+    @Override
+    public void setForToday(String variable, String value) {
+        todaysSettings.put(variable, value);
     }
 
     @Override
@@ -131,6 +137,7 @@ final class ProcessNode implements Node {
                         .clearSettings()
                         .set("MALLOC_ARENA_MAX", "2")
                         .set(settings)
+                        .set(installed.isEmpty() ? todaysSettings : Map.of())
                         .onLine(this::save)
                         .start(name());
         process = running;

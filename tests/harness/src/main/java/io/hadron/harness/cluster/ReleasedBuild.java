@@ -28,9 +28,13 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     public static final ReleasedBuild LEVEL_6 =
             new ReleasedBuild("aa437a39", 6, "this build knows levels up to 6");
 
+    /** The last version whose backups and links leave out open instances. */
+    public static final ReleasedBuild LEVEL_13 =
+            new ReleasedBuild("02465e58", 13, "this build knows levels up to 13");
+
     /** The last released version with the feature level before today's. */
     public static final ReleasedBuild PREVIOUS =
-            new ReleasedBuild("02465e58", 13, "this build knows levels up to 13");
+            new ReleasedBuild("585d5ef48", 15, "this build knows levels up to 15");
 
     /** The latest released version. Its workflows have neither unknown outcomes nor origins. */
     public static final ReleasedBuild LATEST =

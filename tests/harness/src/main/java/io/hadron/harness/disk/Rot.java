@@ -31,8 +31,12 @@ public final class Rot {
      * @param at position in the file; 0 = start, 1 = end
      */
     public static void flip(Path file, double at) throws IOException {
+        flipByte(file, (long) ((Files.size(file) - 1) * at));
+    }
+
+    /** Flips a bit of the byte at a position. */
+    public static void flipByte(Path file, long position) throws IOException {
         try (var open = new RandomAccessFile(file.toFile(), "rw")) {
-            long position = (long) ((open.length() - 1) * at);
             open.seek(position);
             int value = open.read();
             open.seek(position);
@@ -40,21 +44,10 @@ public final class Rot {
         }
     }
 
-    /**
-     * Shortens a file.
-     *
-     * @param keep share of the written data to keep, from 0 to 1
-     */
-    public static void cut(Path file, double keep) throws IOException {
+    /** Shortens a file to a length. */
+    public static void cut(Path file, long length) throws IOException {
         try (var open = new RandomAccessFile(file.toFile(), "rw")) {
-            open.setLength((long) (written(file) * keep));
-        }
-    }
-
-    /** Removes bytes at the end of the written data. */
-    public static void cutBytes(Path file, long bytes) throws IOException {
-        try (var open = new RandomAccessFile(file.toFile(), "rw")) {
-            open.setLength(Math.max(0, written(file) - bytes));
+            open.setLength(length);
         }
     }
 
@@ -74,11 +67,11 @@ public final class Rot {
      * Cuts off the last written bytes. Ignores the zeros after them, which are preallocated space.
      */
     public static void tear(Path file) throws IOException {
-        cutBytes(file, TORN_BYTES);
+        cut(file, written(file) - TORN_BYTES);
     }
 
     /** Returns the end of the written data, where preallocated zeros start. */
-    public static int written(Path file) throws IOException {
+    private static int written(Path file) throws IOException {
         byte[] content = Files.readAllBytes(file);
         int end = content.length;
         while (end > 0 && content[end - 1] == 0) {

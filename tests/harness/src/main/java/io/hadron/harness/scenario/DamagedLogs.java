@@ -2,12 +2,12 @@ package io.hadron.harness.scenario;
 
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
+import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.disk.Rot;
 import io.hadron.launch.FileTrees;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -22,10 +22,7 @@ final class DamagedLogs {
     /** The witness file, which records the last change, is written once a second. */
     private static final long WITNESSED_MS = 2_500;
 
-    /** Less than one batch, so that only a record acknowledged just now is missing. */
-    private static final int TAIL_BYTES = 2_048;
-
-    private static final int MOST_TAIL_BYTES = 64 * TAIL_BYTES;
+    private static final int MOST_TAIL_COMMITS = 64;
 
     private static final int TEAR_ATTEMPTS = 4;
 
@@ -35,13 +32,13 @@ final class DamagedLogs {
         return List.of(
                 Scenario.of(
                         "F23",
-                        "a flipped bit in a follower's write-ahead log",
+                        "a flipped bit in a follower's journal",
                         "P1 P8; the node refuses",
                         5,
                         DamagedLogs::flipped),
                 Scenario.of(
                         "F25",
-                        "a write-ahead log that is cut in half, deleted, or lacks its last records",
+                        "a journal that is cut in half, deleted, or lacks its last records",
                         "P1 P8; the witness tells, or the leader",
                         6,
                         DamagedLogs::cut),
@@ -53,8 +50,13 @@ final class DamagedLogs {
                         DamagedLogs::torn));
     }
 
-    private static Path log(Node node) throws IOException {
-        return Rot.largest(node.data().resolve("store/db"), ".log");
+    private static List<JournalFrame> journal(Node node) {
+        return JournalFrame.newest(node.data().resolve("store"));
+    }
+
+    /** Removes a commit and all later ones. */
+    private static void cutAt(JournalFrame frame) throws IOException {
+        Rot.cut(frame.file(), frame.at());
     }
 
     static void flipped(Trial trial) throws Exception {
@@ -62,10 +64,16 @@ final class DamagedLogs {
         for (int round = 0; round < trial.rounds(); round++) {
             Node node = deadFollower(stage);
             double at = 0.1 + 0.8 * trial.random().nextDouble();
-            int written = Rot.written(log(node));
-            Rot.flip(log(node), at * written / Files.size(log(node)));
-            trial.note("a bit flipped at %.0f %% of %d KiB".formatted(100 * at, written >> 10));
-            refuses(trial, stage, node, "the database does not open");
+            List<JournalFrame> frames = journal(node);
+            JournalFrame frame = frames.get((int) (at * frames.size()));
+            // A bit of the padding harms nothing, and F24 has those of large batches.
+            Rot.flipByte(
+                    frame.file(),
+                    trial.random().nextBoolean()
+                            ? frame.at() + trial.random().nextInt(JournalFrame.HEADER_BYTES)
+                            : frame.changesAt() + trial.random().nextInt(frame.changeBytes()));
+            trial.note("a bit flipped at %.0f %% of %d commits".formatted(100 * at, frames.size()));
+            refuses(trial, stage, node, frame.file().getFileName().toString());
         }
         Replicas.finish(trial, stage);
     }
@@ -74,14 +82,16 @@ final class DamagedLogs {
         Stage stage = trial.stage(ClusterOptions.direct(3), USUAL);
         for (int round = 0; round < trial.rounds(); round++) {
             Node node = deadFollower(stage);
+            List<JournalFrame> frames = journal(node);
+            JournalFrame middle = frames.get(frames.size() / 2);
             switch (round % 3) {
                 case 0 -> {
-                    Rot.cut(log(node), 0.5);
-                    refuses(trial, stage, node, "the database recovered up to change");
+                    cutAt(middle);
+                    refuses(trial, stage, node, "up to change");
                 }
                 case 1 -> {
-                    FileTrees.delete(log(node));
-                    refuses(trial, stage, node, "the database recovered up to change");
+                    FileTrees.delete(middle.file());
+                    refuses(trial, stage, node, middle.file().getFileName() + " is missing");
                 }
                 default -> lacksItsLastMoment(trial, stage, node);
             }
@@ -97,9 +107,10 @@ final class DamagedLogs {
      * knows of. The fault is then repeated with a longer tail.
      */
     private static void lacksItsLastMoment(Trial trial, Stage stage, Node first) throws Exception {
-        for (int bytes = TAIL_BYTES; bytes <= MOST_TAIL_BYTES; bytes *= 4) {
-            Node node = bytes == TAIL_BYTES ? first : deadFollower(stage);
-            Rot.cutBytes(log(node), bytes);
+        for (int commits = 1; commits <= MOST_TAIL_COMMITS; commits *= 4) {
+            Node node = commits == 1 ? first : deadFollower(stage);
+            List<JournalFrame> frames = journal(node);
+            cutAt(frames.get(Math.max(0, frames.size() - commits)));
             List<String> before = reportsOfLoss(stage);
             node.begin();
             if (!node.awaitReadyOrExit()) {
@@ -110,10 +121,10 @@ final class DamagedLogs {
                     Stage.await(
                             Stage.SHOWS_WITHIN, () -> !before.containsAll(reportsOfLoss(stage)));
             trial.note(
-                    "%s lacks its last %d bytes: %s"
+                    "%s lacks its last %d commits: %s"
                             .formatted(
                                     node.name(),
-                                    bytes,
+                                    commits,
                                     told ? "its leaders report it" : "no leader reports it"));
             stage.awaitServing();
             stage.awaitWhole();

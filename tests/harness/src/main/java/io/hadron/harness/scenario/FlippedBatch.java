@@ -10,11 +10,13 @@ import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.client.admin.StreamMetadata.PartitionMetadata;
+import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.disk.Rot;
 import io.hadron.harness.disk.StoreSurvey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -119,10 +121,22 @@ final class FlippedBatch {
 
     /** Flips random bits until one hits a batch of the stream. Restores the other bits. */
     private int damage(Node node, List<PartitionMetadata> partitions) throws IOException {
-        Path file = Rot.largest(node.data().resolve("store"), ".blob", ".payload");
+        Path store = node.data().resolve("store");
+        List<JournalFrame> large =
+                JournalFrame.all(store).stream().filter(frame -> frame.batchBytes() > 0).toList();
         for (int i = 0; i < ATTEMPTS; i++) {
-            double at = trial.random().nextDouble();
-            Rot.flip(file, at);
+            Path file;
+            long at;
+            if (large.isEmpty()) {
+                file = Rot.largest(store, ".blob");
+                at = trial.random().nextLong(Files.size(file));
+            } else {
+                // Most bytes of the journal's files are dead after a stop.
+                JournalFrame frame = large.get(trial.random().nextInt(large.size()));
+                file = frame.file();
+                at = frame.changesAt() - 1 - trial.random().nextLong(frame.batchBytes());
+            }
+            Rot.flipByte(file, at);
             Map<Long, StoreSurvey.Log> logs = survey(node);
             for (PartitionMetadata partition : partitions) {
                 StoreSurvey.Log log = logs.get(partition.group());
@@ -132,9 +146,9 @@ final class FlippedBatch {
                     return partition.index();
                 }
             }
-            Rot.flip(file, at);
+            Rot.flipByte(file, at);
         }
-        throw new IllegalStateException("no batch of the stream is in " + file);
+        throw new IllegalStateException("no batch of the stream is in " + store);
     }
 
     /**

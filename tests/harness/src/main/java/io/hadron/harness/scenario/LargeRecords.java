@@ -1,14 +1,14 @@
 package io.hadron.harness.scenario;
 
+import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.workload.Producer;
-import java.io.File;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Sends large records while a disk fails. Nodes write them to separate payload files before the
- * database refers to them. Without such records, a disk fault tests only half of the store.
+ * Sends large records while a disk fails. They stay in the files of the journal, and the database
+ * refers to them. Without such records, a disk fault tests only half of the store.
  */
 final class LargeRecords {
     private static final int AT_ONCE = 16;
@@ -22,28 +22,27 @@ final class LargeRecords {
         this.producer = producer;
     }
 
-    /** Sends large records. Returns when each of these nodes has started to write payload files. */
+    /** Sends large records. Returns when each of these nodes has started to write them. */
     static LargeRecords reach(Trial trial, Stage stage, List<Node> nodes)
             throws InterruptedException {
-        long[] before = nodes.stream().mapToLong(LargeRecords::bytes).toArray();
+        long[] before = nodes.stream().mapToLong(LargeRecords::lastLargeCommit).toArray();
         Producer producer = stage.produceLarge(AT_ONCE);
         for (int i = 0; i < before.length; i++) {
             Node node = nodes.get(i);
             long known = before[i];
             trial.expect(
-                    Stage.await(WRITTEN_WITHIN, () -> bytes(node) > known),
-                    "the fault had no effect: " + node.name() + " writes no payload files");
+                    Stage.await(WRITTEN_WITHIN, () -> lastLargeCommit(node) > known),
+                    "the fault had no effect: " + node.name() + " writes no large batches");
         }
         return new LargeRecords(trial, producer);
     }
 
-    private static long bytes(Node node) {
-        File[] files = node.data().resolve("store/payloads").toFile().listFiles();
-        long sum = 0;
-        for (File file : files == null ? new File[0] : files) {
-            sum += file.length();
-        }
-        return sum;
+    private static long lastLargeCommit(Node node) {
+        return JournalFrame.all(node.data().resolve("store")).stream()
+                .filter(frame -> frame.batchBytes() > 0)
+                .mapToLong(JournalFrame::commit)
+                .max()
+                .orElse(0);
     }
 
     /** Notes how many large records were unanswered when the fault happened. */

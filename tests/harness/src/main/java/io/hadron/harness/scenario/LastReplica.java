@@ -1,11 +1,8 @@
 package io.hadron.harness.scenario;
 
+import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.disk.Rot;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -42,14 +39,14 @@ final class LastReplica {
             }
             // the last replica continues alone and must not commit anything
             Thread.sleep(trial.isShort() ? 300 : 1_500);
-            Path log = Rot.largest(last.data().resolve("store/db"), ".log");
-            long before = Files.size(log);
+            int before = commits(last);
             disks.failPower(List.of(last));
             large.tell();
             disks.powerOn(List.of(last));
-            long after = size(log);
+            int after = commits(last);
             trial.note(
-                    "%s: %d of %d bytes of its log are left".formatted(last.name(), after, before));
+                    "%s: %d of %d commits of its journal are left"
+                            .formatted(last.name(), after, before));
             trial.expect(after < before, "the fault had no effect: the whole log was on the disk");
             last.reboot();
             stage.heal(false);
@@ -62,7 +59,7 @@ final class LastReplica {
         Replicas.finish(trial, stage);
     }
 
-    private static long size(Path file) throws IOException {
-        return Files.exists(file) ? Files.size(file) : 0;
+    private static int commits(Node node) {
+        return JournalFrame.all(node.data().resolve("store")).size();
     }
 }

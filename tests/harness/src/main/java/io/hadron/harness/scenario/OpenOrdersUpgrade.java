@@ -5,6 +5,7 @@ import io.hadron.client.Receipt;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.harness.cluster.ClusterOptions;
+import io.hadron.harness.cluster.Node;
 import io.hadron.harness.cluster.ReleasedBuild;
 import io.hadron.harness.money.Audit;
 import io.hadron.harness.money.Casualties;
@@ -26,9 +27,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * F110: a released version opens orders, and today's version ends them at its own feature level.
- * Each held work has had its effect before the upgrade and is called again after it, so the ledger
- * sees both keys.
+ * F110 and F117: a released version opens orders, and today's version ends them at its own feature
+ * level. Each held work has had its effect before the upgrade and is called again after it, so the
+ * ledger sees both keys.
  */
 final class OpenOrdersUpgrade {
     private static final int ORDERS_OF_A_KIND = 4;
@@ -59,13 +60,14 @@ final class OpenOrdersUpgrade {
     private final PipelineWatch watch;
     private final Services services = new Services();
     private final Customers customers;
+    private final HadronClient worker;
     private final Map<String, Held> orders = new ConcurrentHashMap<>();
     private final Set<Work> calledBefore = ConcurrentHashMap.newKeySet();
     private final Set<Work> calledAfter = ConcurrentHashMap.newKeySet();
 
-    private OpenOrdersUpgrade(Trial trial) throws Exception {
+    private OpenOrdersUpgrade(Trial trial, ReleasedBuild build) throws Exception {
         this.trial = trial;
-        String released = ReleasedBuild.LATEST.classPath();
+        String released = build.classPath();
         stage =
                 trial.stage(
                                 ClusterOptions.direct(3),
@@ -75,21 +77,54 @@ final class OpenOrdersUpgrade {
         stage.apply(Shop.documentsOfLevel12());
         watch = new PipelineWatch(stage.cluster(), stage.client(), Shop.PIPELINE, FlowRun.SOON);
         customers = trial.closing(new Customers(stage.client(), services.ledger(), trial.seed()));
-    }
-
-    static void play(Trial trial) throws Exception {
-        new OpenOrdersUpgrade(trial).run();
-    }
-
-    private void run() throws Exception {
-        HadronClient worker =
+        worker =
                 trial.closing(
                         new JavaWorker("worker", this::serve).start(stage.cluster().contact()));
         trial.closing(() -> orders.values().forEach(held -> held.released().countDown()));
+    }
+
+    static void play(Trial trial) throws Exception {
+        new OpenOrdersUpgrade(trial, ReleasedBuild.LATEST).run();
+    }
+
+    static void playWithKills(Trial trial) throws Exception {
+        new OpenOrdersUpgrade(trial, ReleasedBuild.PREVIOUS).runWithKills();
+    }
+
+    private void run() throws Exception {
         List<Held> first = open();
         List<Held> second = open();
         Upgrades.replaceAll(trial, stage, Upgrades.TODAY, "today's");
         Upgrades.raise(trial, stage, ReleasedBuild.LATEST);
+        end(first, second);
+        stage.finish();
+    }
+
+    /** Each version opens orders, and must read what the other has left at a kill. */
+    private void runWithKills() throws Exception {
+        ReleasedBuild build = ReleasedBuild.PREVIOUS;
+        var idle = new IdlePartitions(trial, stage);
+        idle.hurry();
+        List<Held> ofReleased = open();
+        Upgrades.killAndReplaceAll(stage, Upgrades.TODAY);
+        List<Held> ofToday = open();
+        Upgrades.killAndReplaceAll(stage, build.classPath());
+        idle.use();
+        for (Held held : orders.values()) {
+            watch.await("ledger W4: the downgrade has moved " + held, _ -> isHalted(held));
+        }
+        Upgrades.killAndReplaceAll(stage, Upgrades.TODAY);
+        Upgrades.raise(trial, stage, build);
+        Node killed = stage.leader();
+        killed.kill();
+        Upgrades.refuse(trial, stage, build, killed);
+        idle.awaitDormant();
+        end(ofToday, ofReleased);
+        idle.use();
+        stage.finish();
+    }
+
+    private void end(List<Held> first, List<Held> second) throws Exception {
         release(first, second.size());
 
         // The other orders are also read back from the new formats, under a newer revision.
@@ -107,7 +142,6 @@ final class OpenOrdersUpgrade {
         audit.breaches().stream().limit(FlowRun.MAX_PROBLEMS).forEach(trial::problem);
         trial.note(audit.sums() + "; " + orders.size() + " were open during the upgrade");
         worker.close();
-        stage.finish();
     }
 
     private List<Held> open() throws InterruptedException {

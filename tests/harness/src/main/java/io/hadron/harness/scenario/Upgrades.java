@@ -4,6 +4,7 @@ import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
 import io.hadron.client.admin.LevelChange;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.harness.cluster.ClientProgram;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Contact;
@@ -11,6 +12,7 @@ import io.hadron.harness.cluster.Node;
 import io.hadron.harness.cluster.ReleasedBuild;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -20,6 +22,7 @@ import java.util.List;
 final class Upgrades {
     static final String TODAY = "";
     private static final int TRAFFIC = 200;
+    private static final Duration SWITCHED_WITHIN = Duration.ofSeconds(30);
 
     /** A higher rate fills two processors, and each of the many starts then takes much longer. */
     private static final int RATE = 20;
@@ -72,6 +75,20 @@ final class Upgrades {
                         "ledger W1-W5",
                         1,
                         OpenOrdersUpgrade::play,
+                        Need.HISTORY),
+                Scenario.of(
+                        "F116",
+                        "rolling upgrade from feature level 13, downgrade, and upgrade again",
+                        "P1 C1 C2 C7",
+                        1,
+                        trial -> play(trial, ReleasedBuild.LEVEL_13, 3),
+                        Need.HISTORY),
+                Scenario.of(
+                        "F117",
+                        "open orders and idle partitions of the previous feature level; back after kill -9, refused after the raise",
+                        "P1; ledger W1-W5",
+                        1,
+                        OpenOrdersUpgrade::playWithKills,
                         Need.HISTORY));
     }
 
@@ -108,7 +125,16 @@ final class Upgrades {
         trial.expect(
                 change.from() == build.level() && change.to() > build.level(),
                 "the feature level does not rise from " + build.level());
+        for (Node node : stage.cluster().nodes()) {
+            trial.expect(
+                    Stage.await(SWITCHED_WITHIN, () -> hasJournal(node)),
+                    node.name() + " does not switch to the journal");
+        }
         stage.awaitTraffic(TRAFFIC);
+    }
+
+    private static boolean hasJournal(Node node) {
+        return !JournalFrame.all(node.data().resolve("store")).isEmpty();
     }
 
     /**
@@ -120,6 +146,13 @@ final class Upgrades {
         raise(trial, stage, build);
         Node node = stage.leader();
         trial.expect(node.stop() == 0, node.name() + " does not stop cleanly:\n" + node.log());
+        refuse(trial, stage, build, node);
+    }
+
+    /**
+     * Expects that a node does not start as the released version, and then starts it as today's.
+     */
+    static void refuse(Trial trial, Stage stage, ReleasedBuild build, Node node) throws Exception {
         node.install(build.classPath());
         node.begin();
         trial.expect(!node.awaitReadyOrExit(), "the released version is not refused");
@@ -145,6 +178,15 @@ final class Upgrades {
                                 "released-client", classes, released, contact, trial.work())),
                 trial.closing(
                         ClientProgram.start("todays-client", classes, "", contact, trial.work())));
+    }
+
+    /** Kills all nodes at once, so that no replica can make up for the losses of another. */
+    static void killAndReplaceAll(Stage stage, String jars) throws Exception {
+        PipelineScenarios.killAll(stage);
+        stage.cluster().nodes().forEach(node -> node.install(jars));
+        stage.heal(false);
+        stage.awaitWhole();
+        stage.awaitTraffic(TRAFFIC);
     }
 
     static void replaceAll(Trial trial, Stage stage, String jars, String version) throws Exception {

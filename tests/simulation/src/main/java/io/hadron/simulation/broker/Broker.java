@@ -8,6 +8,7 @@ import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.control.transaction.TransactionDesk;
+import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
@@ -109,6 +110,7 @@ public final class Broker {
                                 disk::written,
                                 definitions::publish));
         this.director = Drivers.direct(this, definitions, dice);
+        director.dormantAfter(controller().dormantAfter());
         this.door = new StreamDoor(this);
         metadata.start();
         inbox.keepTicking();
@@ -146,6 +148,13 @@ public final class Broker {
         return partitions.partition(controller().ids().stream());
     }
 
+    /** As {@link #stream}, for periodic work, which must not keep the partition awake. */
+    @Nullable StreamController peekStream() {
+        return controller().dormantAfter().isZero()
+                ? stream()
+                : partitions.peek(controller().ids().stream());
+    }
+
     public @Nullable StreamController letters() {
         return partitions.partition(controller().ids().letters());
     }
@@ -167,7 +176,7 @@ public final class Broker {
     /** The leader of a control group, as this process knows it. */
     public @Nullable NodeId leader(long group) {
         ControlGroup known = metadata.group(group);
-        return known == null ? null : known.leader();
+        return known == null ? null : Dormancy.contact(metadata.view(), known);
     }
 
     public Peers peers() {

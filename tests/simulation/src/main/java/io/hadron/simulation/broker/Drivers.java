@@ -17,6 +17,7 @@ import io.hadron.core.replication.PushWindow;
 import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.controller.SchedulePlan;
 import io.hadron.simulation.controller.WorkflowPlan;
+import io.hadron.simulation.sabotage.DormancySabotage;
 import io.hadron.simulation.sabotage.LetterSabotage;
 import io.hadron.simulation.sabotage.NewsSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
@@ -97,7 +98,11 @@ final class Drivers {
             }
         }
         return NodeGroups.direct(
-                new NodeGroups.Controller(broker.metadata()::view, commands, life::after),
+                new NodeGroups.Controller(
+                        broker.metadata()::view,
+                        new DormancySabotage(
+                                commands, broker.metadata()::view, broker.partitions(), bug),
+                        life::after),
                 new NodeGroups.Logs(
                         new LogHost(
                                 broker.node(),

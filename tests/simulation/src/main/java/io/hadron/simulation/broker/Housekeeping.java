@@ -27,7 +27,7 @@ final class Housekeeping {
                         partition.setDiskFull(full);
                         partition.enforceRetention();
                     }
-                    StreamController stream = broker.stream();
+                    StreamController stream = broker.peekStream();
                     if (stream != null && stream.isServing() && dice.chance(0.03)) {
                         trim(stream);
                     }

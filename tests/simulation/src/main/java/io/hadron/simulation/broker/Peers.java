@@ -6,19 +6,24 @@ import io.hadron.control.session.Payload;
 import io.hadron.core.cluster.failure.JudgeInput.Link;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
+import io.hadron.history.Observation;
 import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.simulation.world.CrashPoint;
 import io.hadron.simulation.world.Trace;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of one process to other nodes. Each direction can fail separately. Messages of
- * control groups are sent when they are flushed.
+ * control groups are sent when they are flushed; held ones only with another, or when they are
+ * released.
  */
 public final class Peers implements PeerPort, CourierPort {
 
@@ -31,7 +36,13 @@ public final class Peers implements PeerPort, CourierPort {
      */
     public record Sight(long session, Link link) {}
 
-    private record Queued(NodeId to, Consumer<Broker> arrival) {}
+    /** How held acks have left. */
+    public enum Held {
+        ACKS_ACCOMPANIED,
+        ACKS_RELEASED
+    }
+
+    private record Queued(NodeId to, long beat, Consumer<Broker> arrival) {}
 
     private static final int HEARTBEAT_MS = 100;
     private static final int LOST_AFTER_MS = 500;
@@ -40,6 +51,9 @@ public final class Peers implements PeerPort, CourierPort {
     private final Broker broker;
     private final TreeMap<NodeId, Peer> up = new TreeMap<>();
     private final TreeMap<NodeId, Sight> lost = new TreeMap<>();
+    private final Set<NodeId> due = new TreeSet<>();
+    private final Set<Held> reached = EnumSet.noneOf(Held.class);
+    private long beats;
     private List<Queued> queued = new ArrayList<>();
 
     Peers(Broker broker) {
@@ -49,6 +63,13 @@ public final class Peers implements PeerPort, CourierPort {
 
     private void beat() {
         broker.life().after(HEARTBEAT_MS, this::beat);
+        // Counted in beats, since the timers of a paused process are late.
+        if (!queued.isEmpty() && queued.getFirst().beat < beats) {
+            broker.audit()
+                    .problem(
+                            "P9: node " + broker.node() + " holds a message for a whole heartbeat");
+        }
+        beats++;
         long silentSince = broker.life().now() - LOST_AFTER_MS;
         for (NodeId node : broker.directory().nodes()) {
             if (!node.equals(broker.node())) {
@@ -75,6 +96,29 @@ public final class Peers implements PeerPort, CourierPort {
 
     @Override
     public void send(NodeId to, long group, PeerMessage message, List<Payload> batches) {
+        noteHeld(to, Held.ACKS_ACCOMPANIED);
+        hold(to, group, message, batches);
+        due.add(to);
+    }
+
+    @Override
+    public void release(NodeId to) {
+        noteHeld(to, Held.ACKS_RELEASED);
+        due.add(to);
+        flush();
+    }
+
+    private void noteHeld(NodeId to, Held way) {
+        if (!reached.contains(way)
+                && !due.contains(to)
+                && queued.stream().anyMatch(message -> message.to.equals(to))) {
+            reached.add(way);
+            broker.history().add(new Observation.Reached(way.name()));
+        }
+    }
+
+    @Override
+    public void hold(NodeId to, long group, PeerMessage message, List<Payload> batches) {
         broker.life()
                 .pass(
                         message instanceof PeerMessage.StateOffer
@@ -91,6 +135,7 @@ public final class Peers implements PeerPort, CourierPort {
             queued.add(
                     new Queued(
                             to,
+                            beats,
                             receiver ->
                                     receiver.inbox()
                                             .received(broker.node(), group, message, bytes)));
@@ -106,9 +151,16 @@ public final class Peers implements PeerPort, CourierPort {
 
     @Override
     public void flush() {
-        List<Queued> leaving = queued;
+        List<Queued> all = queued;
         queued = new ArrayList<>();
-        leaving.forEach(message -> deliver(message.to, message.arrival));
+        for (Queued message : all) {
+            if (due.contains(message.to)) {
+                deliver(message.to, message.arrival);
+            } else {
+                queued.add(message);
+            }
+        }
+        due.clear();
     }
 
     @Override
@@ -151,6 +203,7 @@ public final class Peers implements PeerPort, CourierPort {
 
     private void lost(NodeId node, Link link) {
         Peer peer = up.remove(node);
+        queued.removeIf(message -> message.to.equals(node));
         lost.put(node, new Sight(peer == null ? 0 : peer.session, link));
         broker.inbox().peerChanged(node, false);
     }

@@ -119,6 +119,7 @@ final class SimStore implements Store {
                             case StoreOp.Append append ->
                                     op.group() + ":append " + append.baseOffset();
                             case StoreOp.PutState put -> op.group() + ":put " + (char) put.key()[0];
+                            case StoreOp.DeleteStateRange _ -> op.group() + ":delete range";
                             case StoreOp.TrimPrefix _,
                                     StoreOp.TruncateSuffix _,
                                     StoreOp.DropLog _,
@@ -144,6 +145,12 @@ final class SimStore implements Store {
             case StoreOp.TruncateSuffix _ -> {
                 life.pass(CrashPoint.CUT_ASKED);
                 return CrashPoint.CUT_DURABLE;
+            }
+            case StoreOp.DeleteStateRange range -> {
+                // Only the installation of a state with rows deletes from the first key on.
+                return range.from().length == 0
+                        ? pass(new StoreOp.ClearState(op.group()), known)
+                        : known;
             }
             case StoreOp.ClearState _ -> {
                 life.pass(CrashPoint.STATE_INSTALLED);
@@ -260,6 +267,16 @@ final class SimStore implements Store {
                                         Objects.requireNonNull(
                                                 sabotage.state(
                                                         group, key, value, store.bounds(group)))));
+    }
+
+    @Override
+    public void forEachState(long group, byte[] from, byte[] to, StateVisitor visitor) {
+        store.forEachState(group, from, to, visitor);
+    }
+
+    @Override
+    public long stateBytes(long group) {
+        return store.stateBytes(group);
     }
 
     @Override

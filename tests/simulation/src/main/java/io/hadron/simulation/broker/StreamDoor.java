@@ -180,7 +180,7 @@ public final class StreamDoor {
      */
     void checkWaits() {
         long now = broker.life().now();
-        StreamController partition = broker.stream();
+        StreamController partition = broker.peekStream();
         boolean serves = partition != null && partition.isServing();
         servingSince = !serves ? -1 : servingSince < 0 ? now : servingSince;
         boolean steady = serves && now - servingSince > LATE_MS;

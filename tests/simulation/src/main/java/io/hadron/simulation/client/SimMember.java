@@ -52,7 +52,7 @@ public final class SimMember {
 
     private void work() {
         Connection now = connection;
-        if (now != null && now.isStale()) {
+        if (now != null && (now.isStale() || surroundings.rests())) {
             surroundings.locate();
             now.close();
         } else if (now != null && !behaving && surroundings.dice().chance(0.03)) {

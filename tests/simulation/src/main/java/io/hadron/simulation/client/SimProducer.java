@@ -63,7 +63,7 @@ public final class SimProducer {
     }
 
     private void work() {
-        if (!finishing && inFlight.size() < IN_FLIGHT) {
+        if (!finishing && !surroundings.rests() && inFlight.size() < IN_FLIGHT) {
             begin();
         }
         surroundings.after(surroundings.dice().between(5, 120), this::work);

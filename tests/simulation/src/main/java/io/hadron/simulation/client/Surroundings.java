@@ -10,6 +10,7 @@ import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Network;
 import io.hadron.simulation.world.Scheduler;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class Surroundings {
     private final History history;
     private final Dice dice;
     private NodeId target;
+    private BooleanSupplier lull = () -> false;
 
     /**
      * @param directory finds the process that receives a message on its arrival
@@ -41,7 +43,18 @@ public final class Surroundings {
 
     /** A copy with independent random numbers, for another client. */
     public Surroundings forClient() {
-        return new Surroundings(scheduler, network, directory, history, dice.split());
+        Surroundings copy = new Surroundings(scheduler, network, directory, history, dice.split());
+        copy.lull = lull;
+        return copy;
+    }
+
+    /** Keeps the clients of later copies away from the cluster while the condition holds. */
+    public void restWhile(BooleanSupplier condition) {
+        lull = condition;
+    }
+
+    boolean rests() {
+        return lull.getAsBoolean();
     }
 
     long now() {
@@ -54,6 +67,9 @@ public final class Surroundings {
 
     /** Sends a message to the presumed leader. */
     void call(Consumer<Broker> arrival) {
+        if (rests()) {
+            return;
+        }
         NodeId to = target;
         network.send(() -> at(to, arrival));
     }

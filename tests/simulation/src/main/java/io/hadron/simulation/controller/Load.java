@@ -29,7 +29,9 @@ public enum Load {
     /** The shop, with restores, promotions and forced recoveries. */
     DISASTERS,
     /** Nodes stay away or die under the plain load, and the cluster heals itself. */
-    HEAL;
+    HEAL,
+    /** The plain load comes and goes, so that partitions become dormant. */
+    DORMANT;
 
     public boolean hasPlain() {
         return this != MIRROR

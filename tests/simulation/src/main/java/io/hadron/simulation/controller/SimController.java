@@ -26,6 +26,7 @@ import io.hadron.simulation.controller.ControllerView.NodeSession;
 import io.hadron.simulation.controller.GroupView.Members;
 import io.hadron.simulation.sabotage.GroupIds;
 import io.hadron.simulation.world.Trace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ public final class SimController {
     private record Decision(MetadataState state, List<MetadataEvent> events) {}
 
     private final GroupIds ids;
+    private final Duration dormantAfter;
     private final @Nullable TransactionSetup transactions;
     private final @Nullable TableSetup table;
     private final @Nullable PipelineSetup pipeline;
@@ -73,6 +75,7 @@ public final class SimController {
                         : FeatureLevel.NEWEST;
         var founding = new Founding(nodes, level);
         this.plan = plan;
+        this.dormantAfter = Duration.ofMillis(load == Load.DORMANT ? 250 : 0);
         switch (plan) {
             case null -> founding.addPlain(replicas);
             case SchedulePlan _ -> founding.addScheduleStream(replicas);
@@ -170,6 +173,11 @@ public final class SimController {
      */
     public @Nullable ControlGroup inTerm(long group, long term) {
         return term == Long.MAX_VALUE ? now(group) : terms.get(new Term(group, term));
+    }
+
+    /** The idle time after which a partition becomes dormant; zero = never. */
+    public Duration dormantAfter() {
+        return dormantAfter;
     }
 
     /** The ids of the control groups. */

@@ -81,6 +81,10 @@ final class ShopPartition {
                     dice.between(1, 40),
                     () -> {
                         changed = false;
+                        PipelineView led = leaderView();
+                        if (led != null && led.rows() > 0) {
+                            scene.reached(ShopSituation.LEADER_HAS_ROWS);
+                        }
                         onChange.accept(this);
                     });
         }

@@ -227,6 +227,8 @@ public enum PlantedBug {
     LEDGER_EARLY_EVENT_DROPPED("W5"),
     /** The cluster stays at feature level 12, whose rules do not keep these promises. */
     LEDGER_RULES_OF_LEVEL_12("W2 W3 W4 W5"),
+    /** A checkpoint writes its new rows, but not its deletions. */
+    LEDGER_ROWS_NOT_DELETED("G6"),
     /** A key names only the place of its event, which a new record gets after a loss. */
     DISASTER_KEY_WITHOUT_ORIGIN("W1"),
     /** A key names the cluster that runs the stage. */
@@ -250,7 +252,9 @@ public enum PlantedBug {
     /** Every disk is reported as large. */
     HEAL_IGNORES_DISKS("H6"),
     /** A node that returns is removed all the same. */
-    HEAL_IGNORES_RETURN("H7");
+    HEAL_IGNORES_RETURN("H7"),
+    /** A replica whose log reaches beyond the mark of a vacant partition does not wake it. */
+    DORMANT_MARK_IS_TRUSTED("D2");
 
     private final String promises;
 
@@ -282,6 +286,7 @@ public enum PlantedBug {
                 && !needsCompaction()
                 && !needsKafka()
                 && !needsHealing()
+                && !needsDormancy()
                 && !needsWorkflows()
                 && !needsLedger()
                 && !needsSchedules()
@@ -289,7 +294,7 @@ public enum PlantedBug {
     }
 
     public boolean needsWorkflows() {
-        return promises.startsWith("G");
+        return promises.startsWith("G") && !needsLedger();
     }
 
     public boolean needsLedger() {
@@ -298,6 +303,10 @@ public enum PlantedBug {
 
     public boolean needsDisasters() {
         return name().startsWith("DISASTER_");
+    }
+
+    public boolean needsDormancy() {
+        return name().startsWith("DORMANT_");
     }
 
     public boolean needsHealing() {

@@ -1,6 +1,7 @@
 package io.hadron.simulation.workflow;
 
 import io.hadron.control.stream.BatchRecords;
+import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.PipelineRecords;
@@ -20,18 +21,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two real machines that follow a committed log. The first replays all of it. The second is
- * replaced by its own snapshot now and then, and must agree with the first.
+ * Three real machines that follow a committed log. The first replays all of it. The second is
+ * replaced by its own snapshot now and then, and the third keeps rows. Both must agree with the
+ * first.
  */
 public final class Replays {
     private final RunScene scene;
     private final ObjectId id;
+    private final RowReplay withRows;
     private final PipelineMachine replayed = PipelineMachine.create();
     private PipelineMachine restored = PipelineMachine.create();
 
     public Replays(RunScene scene, ObjectId id) {
         this.scene = scene;
         this.id = id;
+        this.withRows = new RowReplay(scene.bug);
     }
 
     /** Returns the committed state, or null before the first revision. */
@@ -54,6 +58,7 @@ public final class Replays {
                 if (WorkflowSabotage.isReplayed(scene.bug, record)) {
                     restored.replay(record, view.baseOffset());
                 }
+                onRows(() -> withRows.replay(record, view.baseOffset()));
                 follower.accept(record);
             });
         }
@@ -77,13 +82,14 @@ public final class Replays {
         }
     }
 
-    /** Replaces the second machine, and compares the two. */
+    /** Restarts the second and the third machine, and compares them with the first. */
     public void restore() {
         ByteBuffer snapshot = snapshot(restored);
         restored = PipelineMachine.restore(snapshot.duplicate(), _ -> {});
         if (!snapshot.equals(snapshot(replayed))) {
             throw new BrokenRule(Rule.G6_SNAPSHOT_IS_REPLAY, "the snapshots differ");
         }
+        onRows(() -> Invariant.check(withRows.restart().equals(snapshot), "the states differ"));
         if (!figures(restored).equals(figures(replayed))) {
             throw new BrokenRule(
                     Rule.G6_SNAPSHOT_IS_REPLAY,
@@ -111,5 +117,13 @@ public final class Replays {
         ByteBuffer joined = ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
         parts.forEach(joined::put);
         return joined.flip();
+    }
+
+    private static void onRows(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            throw new BrokenRule(Rule.G6_SNAPSHOT_IS_REPLAY, "only with rows: " + e);
+        }
     }
 }

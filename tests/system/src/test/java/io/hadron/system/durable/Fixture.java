@@ -30,6 +30,7 @@ interface Fixture {
             case KAFKA_TRANSACTIONS -> KafkaFixtures::kafkaTransactions;
             case KAFKA_GROUP_CONFIGS -> KafkaFixtures::kafkaGroupConfigs;
             case ENDED_INSTANCES -> PipelineFixtures::endedInstances;
+            case RESTING_INSTANCES -> PipelineFixtures::restingInstances;
             case OPEN_INSTANCES -> PipelineFixtures::openInstances;
             case OUTPUTS -> PipelineFixtures::outputs;
             case CANCELLATIONS -> PipelineFixtures::cancellations;

@@ -5,7 +5,10 @@ import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.client.Event;
 import io.hadron.client.HadronException;
+import io.hadron.client.Publisher;
+import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.core.survival.Fate;
 import io.hadron.proto.batch.WorkIds;
@@ -113,6 +116,30 @@ final class PipelineFixtures {
         return () -> {
             assertThat(finish(user, "ship", "a").get("idempotencyKey")).isEqualTo(key);
             return goesOn(user);
+        };
+    }
+
+    /** Plants so many sleeping instances that the first one becomes a row. */
+    static Callable<Fate> restingInstances(User user) {
+        int count = 6_000;
+        user.stream();
+        user.apply(
+                "Pipeline",
+                "$",
+                "input: $, stages: [{name: nap, await: {timeout: 7d}}, {name: undo, onFailure: [nap]}]");
+        String first = order(user, "a");
+        try (Publisher publisher = user.client().publisher(user.name)) {
+            for (int i = 1; i < count; i++) {
+                publisher.publish(Event.record("b", "b"), ReceiptCallback.of("", _ -> {}, _ -> {}));
+            }
+        }
+        until(() -> user.admin().pipelines().describe(user.name).instances().waiting() == count);
+        return () -> {
+            until(() ->
+                    user.admin().pipelines().describe(user.name).instances().waiting() >= count);
+            user.admin().pipelines().compensate(user.name, first);
+            finish(user, "undo", "a");
+            return Fate.KEPT;
         };
     }
 

@@ -11,6 +11,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
+import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.launch.FileTrees;
 import io.hadron.proto.ErrorCode;
 import java.io.IOException;
@@ -49,8 +50,7 @@ class DamagedStoreTest {
     private int copies;
 
     /**
-     * One node whose last writes are in the write-ahead log only, and one whose writes are all in
-     * tables.
+     * One node whose last writes are in the journal only, and one whose writes are all in tables.
      */
     @BeforeAll
     void makeData(@TempDir Path shared) throws Exception {
@@ -121,9 +121,15 @@ class DamagedStoreTest {
     }
 
     @Test
-    void aFlippedBitInTheWriteAheadLog() throws Exception {
-        assertThat(refused(killed, data -> flip(largest(data.resolve("store"), "log"), 0.5)))
-                .contains("error: the database does not open")
+    void aFlippedBitInTheJournal() throws Exception {
+        Spoil flip =
+                data -> {
+                    List<JournalFrame> frames = JournalFrame.newest(data.resolve("store"));
+                    JournalFrame middle = frames.get(frames.size() / 2);
+                    flip(middle.file(), middle.changesAt() + middle.changeBytes() / 2);
+                };
+        assertThat(refused(killed, flip))
+                .containsPattern("error: .*journal")
                 .contains("Keep the directory for inspection");
     }
 
@@ -228,7 +234,8 @@ class DamagedStoreTest {
     void aFlippedBitInStoredBatchesIsTold() throws Exception {
         Path data = dir.resolve("flipped");
         copy(stopped, data);
-        flip(largest(data.resolve("store"), "(blob|payload)"), 0.5);
+        Path batches = largest(data.resolve("store"), "blob");
+        flip(batches, Files.size(batches) / 2);
         try (RealNode node = new RealNode(data).start();
                 HadronClient client = HadronClient.connect(node.url())) {
             assertThat(readUntilDamage(client)).isLessThan(RECORDS);
@@ -328,9 +335,9 @@ class DamagedStoreTest {
         }
     }
 
-    private static void flip(Path file, double at) throws IOException {
+    private static void flip(Path file, long position) throws IOException {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-            long position = (long) (open.length() * at);
+
             open.seek(position);
             int value = open.read();
             open.seek(position);
@@ -347,7 +354,7 @@ class DamagedStoreTest {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = file.getFileName().toString();
                 if (name.matches(
-                        ".*\\.(log|sst|blob)|identity|witness|node\\.properties|log_.*|snapshot.*")) {
+                        ".*\\.(log|sst|blob|payload)|identity|witness|node\\.properties|log_.*|snapshot.*")) {
                     found.put(
                             data.relativize(file).toString(),
                             Arrays.hashCode(Files.readAllBytes(file)));

@@ -136,7 +136,7 @@ public final class WorkflowModel {
             }
             case PipelineEntry.Removed _, PipelineEntry.Restored _, CopyEntry _ ->
                     throw new IllegalStateException("no client causes " + entry);
-            case PipelineEntry.OutcomeEntry _, EventEntry _ ->
+            case PipelineEntry.OutcomeEntry _, EventEntry _, PipelineEntry.OfRows _ ->
                     throw new IllegalStateException(
                             "the model has the rules of level 12: " + entry);
         }

@@ -3,7 +3,6 @@ package io.hadron.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.storage.Store;
-import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
 import java.io.IOException;
@@ -21,49 +20,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The write-ahead log with zeros after its end, and with gaps. */
+/** The write-ahead log with the zeros that older builds wrote after its end, and with gaps. */
 @Tag("slow")
-class WalPreallocatorTest {
-    private static final int BATCHES = WalPreallocator.SURPLUS + 40;
+class LogZerosTest {
+    private static final int BATCHES = 60;
     private static final int PAYLOAD = 5_000;
 
     @TempDir Path dir;
 
     @Test
-    void smallCommitsOverwriteZerosInEachNewFile() throws Exception {
-        Fixture fixture = fixture(SyncMode.ALWAYS);
-        Fixture killed;
-        long end;
-        try (RocksStore store = fixture.create()) {
-            // The state keeps the first file, so that the recovery reads all of them.
-            fixture.write(store, new StoreOp.PutState(1, new byte[] {1}, new byte[] {1}));
-            fixture.append(store, 1, BATCHES, PAYLOAD);
-            assertThat(growths(fixture, store, 50)).isBetween(1, 8);
-
-            Path first = fixture.liveLog();
-            while (fixture.liveLog().equals(first)) {
-                fixture.append(store, 1, 1, PAYLOAD);
-            }
-            fixture.append(store, 1, WalPreallocator.STEP / PAYLOAD + 1, PAYLOAD);
-            assertThat(growths(fixture, store, 50)).isBetween(1, 8);
-
-            end = store.bounds(1).end();
-            killed = fixture.killedCopy(dir.resolve("killed"));
-        }
-
+    void zerosAfterTheEndAreNoTear() throws Exception {
+        Fixture killed = killedBeforeTheWitnessKnew();
         assertThat(LogTail.read(killed.config.dir().resolve("db")).isTorn()).isFalse();
-        opens(killed, StoreOpening.ProcessCrash.class, end);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"ALWAYS, 20000", "OS, 5000"})
-    void largeOrUnsyncedCommitsGetNoZeros(SyncMode mode, int payload) throws Exception {
-        Fixture fixture = fixture(mode);
-        try (RocksStore store = fixture.create()) {
-            fixture.append(store, 1, BATCHES, payload);
-
-            assertThat(growths(fixture, store, 20)).isEqualTo(20);
-        }
+        opens(killed, StoreOpening.ProcessCrash.class, BATCHES);
     }
 
     /** A kill interrupts a write between two pages, and the zeros stay in place of the rest. */
@@ -150,7 +119,7 @@ class WalPreallocatorTest {
     @ValueSource(booleans = {false, true})
     void zerosInPlaceOfTheLastBatchesOfAnOlderFileAreDamage(boolean lastBatchIsTorn)
             throws Exception {
-        Fixture killed = killedWithTwoFiles();
+        Fixture killed = killedBeforeAFlushHasSynced(SyncMode.ALWAYS);
         if (lastBatchIsTorn) {
             byte[] newer = Files.readAllBytes(killed.liveLog());
             Files.write(killed.liveLog(), Arrays.copyOf(newer, written(newer) - 100));
@@ -168,7 +137,7 @@ class WalPreallocatorTest {
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 100", "0, 0", "0, 100"})
     void anUnsyncedLogEndsAtAGapBetweenTwoFiles(int batches, int bytesOfTheNext) throws Exception {
-        Fixture killed = killedBeforeAFlushHasSynced();
+        Fixture killed = killedBeforeAFlushHasSynced(SyncMode.OS);
         Path older = killed.database(".log").getFirst();
         byte[] log = Files.readAllBytes(older);
         Files.write(older, Arrays.copyOf(log, batchStarts(log).get(batches) + bytesOfTheNext));
@@ -197,8 +166,8 @@ class WalPreallocatorTest {
     }
 
     /** Puts the newer file of the log into a copy from the time before that file began. */
-    private Fixture killedBeforeAFlushHasSynced() throws Exception {
-        Fixture fixture = fixture(SyncMode.OS);
+    private Fixture killedBeforeAFlushHasSynced(SyncMode mode) throws Exception {
+        Fixture fixture = fixture(mode);
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 5, PAYLOAD);
             Fixture killed = fixture.killedCopy(dir.resolve("killed"));
@@ -234,18 +203,6 @@ class WalPreallocatorTest {
         opens(killed, StoreOpening.ProcessCrash.class, 15);
     }
 
-    private Fixture killedWithTwoFiles() throws Exception {
-        Fixture fixture = fixture(SyncMode.ALWAYS);
-        try (RocksStore store = fixture.create()) {
-            fixture.write(store, new StoreOp.PutState(1, new byte[] {1}, new byte[] {1}));
-            while (fixture.database(".log").size() < 2) {
-                fixture.append(store, 1, 1, PAYLOAD);
-            }
-            fixture.append(store, 1, 5, PAYLOAD);
-            return fixture.killedCopy(dir.resolve("killed"));
-        }
-    }
-
     /** The positions of the records that begin a batch. */
     private static List<Integer> batchStarts(byte[] log) {
         ByteBuffer bytes = ByteBuffer.wrap(log).order(ByteOrder.LITTLE_ENDIAN);
@@ -262,7 +219,7 @@ class WalPreallocatorTest {
     }
 
     private Fixture fixture(SyncMode mode) {
-        Fixture fixture = new Fixture(dir.resolve("data"));
+        Fixture fixture = Fixture.withoutJournal(dir.resolve("data"));
         fixture.config = fixture.config.withSync(mode);
         return fixture;
     }
@@ -275,7 +232,10 @@ class WalPreallocatorTest {
             killed = fixture.killedCopy(dir.resolve("killed"));
             witness(killed, store, 1);
         }
-        assertThat(Files.size(killed.liveLog()) % LogTail.BLOCK).as("has zeros").isZero();
+        byte[] log = Files.readAllBytes(killed.liveLog());
+        Files.write(
+                killed.liveLog(),
+                Arrays.copyOf(log, (log.length / LogTail.BLOCK + 4) * LogTail.BLOCK));
         return killed;
     }
 
@@ -286,20 +246,6 @@ class WalPreallocatorTest {
         try (Witness witness = Witness.open(file, store.identity().storeId(), 0)) {
             witness.write(change, change);
         }
-    }
-
-    /** Counts the commits after which the file of the log has another size. */
-    private static int growths(Fixture fixture, Store store, int commits)
-            throws IOException, InterruptedException {
-        int growths = 0;
-        long size = Files.size(fixture.liveLog());
-        for (int i = 0; i < commits; i++) {
-            fixture.append(store, 1, 1, PAYLOAD);
-            long now = Files.size(fixture.liveLog());
-            growths += now == size ? 0 : 1;
-            size = now;
-        }
-        return growths;
     }
 
     private static int written(byte[] log) {

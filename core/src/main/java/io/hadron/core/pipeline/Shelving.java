@@ -1,0 +1,87 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.rows.RowBudget;
+
+/**
+ * Decides when the resting instances of a partition become rows, and when work must wait for that.
+ * Not stored.
+ */
+final class Shelving {
+    private final PipelineState state;
+
+    /** The loose bytes that the last snapshot has kept, as after an upgrade. */
+    private long leftBytes;
+
+    /** The part of them that a further checkpoint would keep too, since their keys are full. */
+    private long pinnedBytes;
+
+    Shelving(PipelineState state) {
+        this.state = state;
+    }
+
+    private long looseBytes() {
+        long bytes = 0;
+        for (Pipeline pipeline : state.pipelines.values()) {
+            bytes += pipeline.shelf.looseBytes();
+        }
+        return bytes;
+    }
+
+    /** Counts the growth from here on. */
+    void mark() {
+        leftBytes = looseBytes();
+    }
+
+    long grownBytes() {
+        return state.usesRows
+                ? Math.max(0, looseBytes() - leftBytes) + state.rows.changedBytes()
+                : 0;
+    }
+
+    boolean isDue() {
+        return state.usesRows
+                && (state.rows.hasDropped()
+                        || Math.max(0, looseBytes() - pinnedBytes) + state.rows.changedBytes()
+                                > state.rows.budget().dueBytes());
+    }
+
+    /** Implies {@link #isDue}. */
+    boolean isCrowded() {
+        return state.usesRows && grownBytes() > state.rows.budget().dueBytes() / 2 * 3;
+    }
+
+    /**
+     * Tells whether the pipeline's rows must not become further dead letters, which wait in the
+     * heap.
+     */
+    boolean awaitsOutputs(Pipeline pipeline) {
+        return pipeline.instances.rows.size() > 0
+                && state.outputs.heapBytes(pipeline.id) > state.rows.budget().stepBytes();
+    }
+
+    boolean mayRead() {
+        return !state.payloads.onDisk.isEmpty() || isDue();
+    }
+
+    void run(Runnable onProgress) {
+        if (!state.usesRows) {
+            return;
+        }
+        RowBudget budget = state.rows.budget();
+        long loose = looseBytes();
+        long most =
+                leftBytes <= budget.stepBytes()
+                        ? Long.MAX_VALUE
+                        : Math.max(0, loose - leftBytes) + budget.stepBytes();
+        for (Pipeline pipeline : state.pipelines.values()) {
+            if (loose > budget.keptBytes()) {
+                most -= pipeline.shelf.shelve(most, onProgress);
+            }
+            if (pipeline.triggerIds.heapBytes() > budget.keptBytes()) {
+                pipeline.triggerIds.shelve();
+            }
+        }
+        mark();
+        pinnedBytes = loose > budget.keptBytes() && most > 0 ? leftBytes : 0;
+    }
+}

@@ -1,0 +1,105 @@
+package io.hadron.storage.rocksdb;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The header of one commit in the journal. The large batches and the {@link Changes} follow it. ADR
+ * 86 has the layout.
+ *
+ * @param at the position before this frame
+ * @param synced the last commit that was on the disk when this frame was written
+ * @param padded whether the frame fills whole blocks
+ * @param last whether the journal goes on in the next file
+ */
+record JournalFrame(
+        JournalPosition at,
+        long synced,
+        boolean padded,
+        boolean last,
+        Part payloads,
+        Part changes) {
+    /** Also the alignment of frames, so a header never spans two sectors. */
+    static final int HEADER_BYTES = 64;
+
+    private static final int CRC_AT = 60;
+    private static final int PADDED = 1;
+    private static final int LAST = 2;
+
+    /** The size and the CRC-32C of a part of the frame. */
+    record Part(long bytes, int crc) {
+        static Part of(List<ByteBuffer> buffers) {
+            CRC32C crc = new CRC32C();
+            long bytes = 0;
+            for (ByteBuffer buffer : buffers) {
+                bytes += buffer.remaining();
+                crc.update(buffer.duplicate());
+            }
+            return new Part(bytes, (int) crc.getValue());
+        }
+    }
+
+    long commit() {
+        return at.commit() + 1;
+    }
+
+    long payloadsAt() {
+        return at.offset() + HEADER_BYTES;
+    }
+
+    long changesAt() {
+        return payloadsAt() + payloads.bytes();
+    }
+
+    /** The size of the whole frame. */
+    long bytes() {
+        int unit = padded ? DirectAccess.BLOCK : HEADER_BYTES;
+        return Math.ceilDiv(HEADER_BYTES + payloads.bytes() + changes.bytes(), unit) * unit;
+    }
+
+    long end() {
+        return at.offset() + bytes();
+    }
+
+    JournalPosition after() {
+        return new JournalPosition(
+                at.salt(), commit(), last ? at.file() + 1 : at.file(), last ? 0 : end());
+    }
+
+    ByteBuffer header() {
+        ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+        header.putLong(at.salt()).putLong(commit()).putLong(synced);
+        header.putLong(at.file()).putInt(Math.toIntExact(at.offset()));
+        header.putInt((padded ? PADDED : 0) | (last ? LAST : 0));
+        header.putLong(payloads.bytes()).putInt((int) changes.bytes());
+        header.putInt(payloads.crc()).putInt(changes.crc());
+        return header.putInt(crc(header, 0)).flip();
+    }
+
+    /** Returns null unless a whole header with this salt begins at the index. */
+    static @Nullable JournalFrame read(ByteBuffer bytes, int index, long salt) {
+        if (bytes.limit() - index < HEADER_BYTES
+                || bytes.getLong(index) != salt
+                || bytes.getInt(index + CRC_AT) != crc(bytes, index)) {
+            return null;
+        }
+        ByteBuffer header = bytes.slice(index, HEADER_BYTES);
+        int flags = header.getInt(36);
+        return new JournalFrame(
+                new JournalPosition(
+                        salt, header.getLong(8) - 1, header.getLong(24), header.getInt(32)),
+                header.getLong(16),
+                (flags & PADDED) != 0,
+                (flags & LAST) != 0,
+                new Part(header.getLong(40), header.getInt(52)),
+                new Part(header.getInt(48), header.getInt(56)));
+    }
+
+    private static int crc(ByteBuffer bytes, int index) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.slice(index, CRC_AT));
+        return (int) crc.getValue();
+    }
+}

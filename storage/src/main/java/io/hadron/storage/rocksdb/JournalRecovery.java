@@ -1,0 +1,129 @@
+package io.hadron.storage.rocksdb;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recovers a store of format 3: replays the commits that are not in the tables.
+ *
+ * @param from the position in the tables
+ * @param flushedLogs the logs at that position
+ * @param changed the logs that the replay changes
+ */
+record JournalRecovery(
+        Path dir,
+        JournalPosition from,
+        JournalTail tail,
+        LogTable flushedLogs,
+        Set<Long> changed,
+        @Nullable ManifestTear manifest)
+        implements Recovery {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
+
+    static JournalRecovery rehearse(StoreFiles files, PayloadPolicy payloads, PastStop stop)
+            throws IOException, RocksDBException {
+        ManifestTear manifest = ManifestTear.find(files.database());
+        try (CutDatabase cut = new CutDatabase(files)) {
+            StoreFiles seen =
+                    manifest == null ? files : cut.endingAt(manifest.file(), manifest.position());
+            return Engine.inspect(
+                    seen,
+                    payloads,
+                    Engine.Past.WHOLE,
+                    engine -> {
+                        ManifestTear.requireTables(
+                                engine.db().getLiveFiles(false).files, files.database());
+                        JournalPosition from = JournalPosition.read(engine);
+                        ChangedLogs changed = new ChangedLogs();
+                        JournalTail tail = JournalTail.find(files.payloads(), from, stop, changed);
+                        changed.checkBorders(engine);
+                        return new JournalRecovery(
+                                files.payloads(),
+                                from,
+                                tail,
+                                LogTable.recover(engine),
+                                changed.groups(),
+                                manifest);
+                    });
+        }
+    }
+
+    @Override
+    public long found() {
+        return tail.end().commit();
+    }
+
+    @Override
+    public boolean machineDied() {
+        return tail.torn() != null;
+    }
+
+    @Override
+    public void keep(SetAside aside) throws IOException {
+        if (manifest != null) {
+            manifest.keep(aside);
+        }
+        if (tail.torn() != null) {
+            LOG.warn("the journal is torn after commit {}: it ends there now", found());
+            aside.keep(tail.torn());
+        }
+    }
+
+    /**
+     * A killed process may have left frames in the page cache only. Tables will point into them.
+     */
+    @Override
+    public Engine.Past prepare() throws IOException {
+        for (long file = from.file();
+                found() > from.commit() && file <= tail.end().file();
+                file++) {
+            try (FileChannel channel = FileChannel.open(PayloadFile.path(dir, file))) {
+                channel.force(false);
+            }
+        }
+        if (manifest != null) {
+            manifest.cut();
+        }
+        return Engine.Past.BEHIND_JOURNAL;
+    }
+
+    @Override
+    public Recovered run(Engine engine) throws IOException, RocksDBException {
+        replay(engine.backlog());
+        LogTable logs = changed.isEmpty() ? flushedLogs : flushedLogs.refreshed(engine, changed);
+        PayloadFiles files = engine.payloads();
+        files.findFrom(from.file());
+        files.numberAfter(tail.end().file());
+        JournalPosition first = JournalPosition.first(found() + 1, files.create(false));
+        engine.backlog().add(ByteBuffer.allocate(0), first);
+        engine.checkpoint();
+        engine.resumeCompactions();
+        return new Recovered(found(), logs, first);
+    }
+
+    private void replay(Backlog backlog) throws IOException, RocksDBException {
+
+        try (JournalReader reader = new JournalReader(dir)) {
+            for (JournalPosition at = from; at.commit() < found(); ) {
+                JournalReader.Commit commit = reader.next(at);
+                if (commit == null) {
+                    throw new IOException(
+                            "the journal in " + dir + " has changed during its replay");
+                }
+                at = commit.frame().after();
+                backlog.add(commit.changes(), at);
+                if (backlog.isFull()) {
+                    backlog.apply();
+                }
+            }
+        }
+        backlog.apply();
+    }
+}

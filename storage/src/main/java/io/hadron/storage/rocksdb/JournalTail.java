@@ -1,0 +1,93 @@
+package io.hadron.storage.rocksdb;
+
+import io.hadron.storage.SyncMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The end of the journal's whole commits. Tells a tear from damage, by the rules of ADR 86.
+ *
+ * @param torn the file with remains that a kill of the process does not explain, or null
+ */
+record JournalTail(JournalPosition end, @Nullable Path torn) {
+    /**
+     * Follows the journal from a position. Changes nothing.
+     *
+     * @throws RocksDBException if the journal itself shows that a synced commit is lost
+     */
+    static JournalTail find(Path dir, JournalPosition from, PastStop stop, Changes.Visitor visitor)
+            throws IOException, RocksDBException {
+        try (JournalReader reader = new JournalReader(dir)) {
+            JournalPosition end = from;
+            JournalFrame last = null;
+            for (var commit = reader.next(end); commit != null; commit = reader.next(end)) {
+                Changes.forEach(commit.changes(), visitor);
+                last = commit.frame();
+                end = last.after();
+            }
+            if (stop.how() == PastStop.How.CLEAN) {
+                return new JournalTail(end, null); // the witness knows the last commit
+            }
+            Path file = PayloadFile.path(dir, end.file());
+            if (Files.notExists(file)) {
+                throw new RocksDBException("the journal file " + file + " is missing");
+            }
+            JournalFrame later = laterFrame(dir, reader, end);
+            // Large batches are synced before the next frame begins, so only these can be torn.
+            if (last != null
+                    && later == null
+                    && last.commit() > stop.before().synced()
+                    && !reader.hasWholePayloads(last)) {
+                return new JournalTail(last.at(), PayloadFile.path(dir, last.at().file()));
+            }
+            long size = Files.size(file);
+            if (size <= end.offset() - DirectAccess.BLOCK && stop.mode() == SyncMode.ALWAYS) {
+                throw new RocksDBException("the journal file " + file + " was cut");
+            }
+            boolean killed =
+                    later != null
+                            ? later.at().equals(end) && isUnfinished(later, size)
+                            // In the weaker modes, files grow only by frames.
+                            : stop.mode() == SyncMode.ALWAYS || size == end.offset();
+            return new JournalTail(end, killed ? null : file);
+        }
+    }
+
+    /** A kill can come between two writes of a large frame, or within a write that appends. */
+    private static boolean isUnfinished(JournalFrame frame, long fileBytes) {
+        return fileBytes < frame.end()
+                || (frame.padded() && frame.bytes() > OutputFile.WRITE_BYTES);
+    }
+
+    /** Finds the last header after the whole commits, or null. */
+    private static @Nullable JournalFrame laterFrame(
+            Path dir, JournalReader reader, JournalPosition end)
+            throws IOException, RocksDBException {
+        JournalFrame found = null;
+        for (Path path : PayloadFile.list(dir)) {
+            long number = PayloadFile.number(path);
+            JournalFrame frame = number < end.file() ? null : reader.latest(number, end);
+            if (frame == null) {
+                continue;
+            }
+            if (frame.synced() > end.commit() || number != end.file()) {
+                throw new RocksDBException(
+                        "the journal is damaged at byte "
+                                + end.offset()
+                                + " of "
+                                + PayloadFile.path(dir, end.file())
+                                + ": commit "
+                                + (end.commit() + 1)
+                                + " is missing there, but commit "
+                                + frame.commit()
+                                + " is in "
+                                + path.getFileName());
+            }
+            found = frame;
+        }
+        return found;
+    }
+}

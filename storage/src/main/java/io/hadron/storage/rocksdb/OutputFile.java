@@ -1,0 +1,150 @@
+package io.hadron.storage.rocksdb;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The payload file that is being written. Writer thread only, except for {@link #sync}. */
+final class OutputFile implements AutoCloseable {
+    /** A larger commit takes several writes. */
+    static final int WRITE_BYTES = 4 << 20;
+
+    private static final byte[] PADDING = new byte[DirectAccess.BLOCK];
+    private static final int ZERO_BYTES = 256 << 10;
+    private static final ByteBuffer ZEROS =
+            Arena.global().allocate(ZERO_BYTES, DirectAccess.BLOCK).asByteBuffer();
+
+    private final long number;
+    private final FileChannel plain;
+
+    /** Writes and syncs in one call. */
+    private final FileChannel syncing;
+
+    private final NativeBuffer buffer;
+    private final boolean reused;
+    private volatile long position;
+    private volatile long size;
+
+    /** Whether {@link #plain} has written bytes since the writer's last sync. */
+    private boolean dirty;
+
+    private boolean syncFailed;
+
+    /** Opens an existing file, and overwrites it from its start. */
+    OutputFile(Path path, boolean direct, NativeBuffer buffer) throws IOException {
+        this.number = PayloadFile.number(path);
+        this.buffer = buffer;
+        // A file from a weaker sync mode may end within a block.
+        this.size = Files.size(path) / DirectAccess.BLOCK * DirectAccess.BLOCK;
+        this.reused = size > 0;
+        Set<OpenOption> options = new HashSet<>(Set.of(StandardOpenOption.WRITE));
+        if (direct) {
+            options.add(DirectAccess.option());
+        }
+        plain = FileChannel.open(path, options);
+        options.add(StandardOpenOption.DSYNC);
+        try {
+            syncing = FileChannel.open(path, options);
+        } catch (IOException e) {
+            plain.close();
+            throw e;
+        }
+    }
+
+    long number() {
+        return number;
+    }
+
+    /** Between commits, the end of the last one. */
+    long position() {
+        return position;
+    }
+
+    boolean isReused() {
+        return reused;
+    }
+
+    /** The size of the blocks after the position. Any thread. */
+    long bytesAhead() {
+        return size - position;
+    }
+
+    /** Adds bytes to the present commit, without moving their position. */
+    void put(ByteBuffer bytes) throws IOException {
+        for (int at = bytes.position(); at < bytes.limit(); ) {
+            if (buffer.bytes().position() == WRITE_BYTES) {
+                dirty = true;
+                writeOut(plain);
+            }
+            int part = Math.min(bytes.limit() - at, WRITE_BYTES - buffer.bytes().position());
+            ByteBuffer into = buffer.room(part);
+            into.put(into.position(), bytes, at, part).position(into.position() + part);
+            at += part;
+        }
+    }
+
+    /** Fills the commit up to a multiple of {@code unit}, and writes it. */
+    void finish(int unit, boolean sync) throws IOException {
+        ByteBuffer rest = buffer.bytes();
+        rest.put(PADDING, 0, Math.floorMod(-rest.position(), unit));
+        if (sync && !dirty && rest.position() <= bytesAhead()) {
+            writeOut(syncing);
+            return;
+        }
+        writeOut(plain);
+        if (sync) {
+            sync();
+        }
+        dirty = !sync;
+    }
+
+    /** Appends zeros, so that later syncs need not store a new size of the file. */
+    void extend() throws IOException {
+        dirty = true;
+        size = write(plain, ZEROS.duplicate(), size);
+    }
+
+    private void writeOut(FileChannel channel) throws IOException {
+        long end = write(channel, buffer.bytes().flip(), position);
+        buffer.bytes().clear();
+        position = end;
+        size = Math.max(size, end);
+    }
+
+    private static long write(FileChannel channel, ByteBuffer bytes, long from) throws IOException {
+        long at = from;
+        while (bytes.hasRemaining()) {
+            at += channel.write(bytes, at);
+        }
+        return at;
+    }
+
+    /** Any thread. Returns false if the file is closed. */
+    synchronized boolean sync() throws IOException {
+        if (syncFailed) {
+            // The system reports lost pages only once, perhaps to another thread.
+            throw new IOException("an earlier sync of payload file " + number + " has failed");
+        }
+        if (!plain.isOpen()) {
+            return false;
+        }
+        syncFailed = true;
+        plain.force(false);
+        syncFailed = false;
+        return true;
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        try (plain) {
+            syncing.close();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.hadron.storage.images;
+
+/** Situations that a long run must reach, or its success would say little. */
+enum Goal {
+    POWER_CUT,
+    KILL,
+    CUT_DURING_RECOVERY,
+    CUT_AFTER_KILL,
+    CUT_DURING_MIGRATION,
+    CUT_DURING_FLUSH,
+    CUT_DURING_RELOCATION,
+    CUT_DURING_REUSE,
+    WITHOUT_JOURNAL,
+    WITHOUT_DIRECT_ACCESS,
+    TORN_JOURNAL_WRITE,
+    TORN_OVER_OLD_FRAMES,
+    TORN_WITH_FRAMES_IN_PAYLOAD,
+    UNSYNCED_WRITES_LOST,
+    REFUSED_WRITE,
+
+    LINKED_FILE_LEFT_ALONE,
+    READ_BESIDE_WRITES,
+    READ_AFTER_WRITE,
+    DAMAGE_REFUSED,
+    DAMAGE_TOLD_TO_READER,
+    DAMAGE_HARMLESS
+}

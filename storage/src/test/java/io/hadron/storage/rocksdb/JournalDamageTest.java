@@ -1,0 +1,149 @@
+package io.hadron.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.fixtures.time.Patience;
+import io.hadron.storage.Store;
+import io.hadron.storage.StoreOpening;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.RocksDB;
+
+/**
+ * Tears and damage that are too recent for the witness, so only the journal can tell them apart.
+ */
+class JournalDamageTest {
+    private static final int FRAME = 2 * DirectAccess.BLOCK;
+    private static final int IN_FILE = 10;
+    private static final int IN_BATCH = 1_000;
+    private static final int IN_CHANGES = 5_150;
+
+    @TempDir Path dir;
+
+    private interface Step {
+        void on(RocksStore store) throws Exception;
+    }
+
+    private Fixture killed(int commits, Step last) throws Exception {
+        Fixture fixture = new Fixture(dir.resolve("data"));
+        fixture.payloads = Fixture.pointing((IN_FILE - 1L) * FRAME + 1);
+        try (RocksStore store = fixture.create()) {
+            byte[] witness = Files.readAllBytes(fixture.config.dir().resolve("witness"));
+            fixture.append(store, 1, commits, 5_000);
+            last.on(store);
+            Fixture killed = fixture.killedCopy(dir.resolve("killed"));
+            Files.write(killed.config.dir().resolve("witness"), witness);
+            return killed;
+        }
+    }
+
+    private static void flip(Path file, long at) throws IOException {
+        Fixture.flip(file, (at + 0.5) / Files.size(file));
+    }
+
+    private static void opensWith(Fixture killed, int batches, int damaged) {
+        try (Store store = Fixture.store(killed.reopen())) {
+            assertThat(store.bounds(1).end()).isEqualTo(batches);
+            assertThat(Fixture.problems(store, 1)).hasSize(damaged);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 45, IN_CHANGES})
+    void aBadFrameBeforeAnotherIsDamage(int at) throws Exception {
+        Fixture killed = killed(5, _ -> {});
+        flip(killed.liveLog(), 3L * FRAME + at);
+        assertThat(killed.reopen()).isInstanceOf(StoreOpening.Damaged.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, IN_BATCH, IN_CHANGES})
+    void aBadLastFrameIsATear(int at) throws Exception {
+        Fixture killed = killed(5, _ -> {});
+        flip(killed.liveLog(), 4L * FRAME + at);
+        opensWith(killed, 4, 0);
+    }
+
+    /** The checksum of a batch does not cover the leader's term, at byte 12. */
+    @ParameterizedTest
+    @ValueSource(ints = {JournalFrame.HEADER_BYTES + 12, IN_BATCH})
+    void aBadBatchInASyncedFrameStopsOnlyItsReaders(int at) throws Exception {
+        Fixture killed = killed(5, _ -> {});
+        flip(killed.liveLog(), 3L * FRAME + at);
+        opensWith(killed, 5, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first gone", "last gone", "first cut", "swapped"})
+    void lostOrSwappedFilesAreDamage(String what) throws Exception {
+        Fixture killed = killed(IN_FILE + 1, _ -> {});
+        Path first = killed.payloadFiles().getFirst();
+        Path last = killed.payloadFiles().get(1);
+        switch (what) {
+            case "first gone" -> Files.delete(first);
+            case "last gone" -> Files.delete(last);
+            case "first cut" -> Fixture.cut(first, 0.9);
+            default -> {
+                Path between = Files.move(first, dir.resolve("between"));
+                Files.move(last, first);
+                Files.move(between, last);
+            }
+        }
+        assertThat(killed.reopen()).isInstanceOf(StoreOpening.Damaged.class);
+    }
+
+    @Test
+    void aFrameWithoutTheSaltIsNeitherReplayedNorASignOfDamage() throws Exception {
+        Fixture killed = killed(5, _ -> {});
+        ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(killed.liveLog()));
+        JournalFrame real = JournalFrame.read(file, 4 * FRAME, file.getLong(0));
+        var at = new JournalPosition(7, real.at().commit(), real.at().file(), real.at().offset());
+        file.position(4 * FRAME)
+                .put(
+                        new JournalFrame(at, 1_000, true, false, real.payloads(), real.changes())
+                                .header());
+        Files.write(killed.liveLog(), file.array());
+        opensWith(killed, 4, 0);
+    }
+
+    private static void spoilEndOfManifest(Fixture killed) throws IOException {
+        Path database = killed.config.dir().resolve("db");
+        Path manifest = database.resolve(Files.readString(database.resolve("CURRENT")).strip());
+        flip(manifest, Files.size(manifest) - 2);
+    }
+
+    @Test
+    void theJournalReplacesAFlushThatIsTornInTheManifest() throws Exception {
+        Fixture killed = killed(5, RocksStore::checkpoint);
+        spoilEndOfManifest(killed);
+        opensWith(killed, 5, 0);
+    }
+
+    @Test
+    void aFinishedCompactionThatTheManifestHasLostIsDamage() throws Exception {
+        Fixture killed =
+                killed(
+                        5,
+                        store -> {
+                            store.checkpoint();
+                            RocksDB db = store.engine().db();
+                            try (CompactRangeOptions all = new CompactRangeOptions()) {
+                                all.setBottommostLevelCompaction(
+                                        CompactRangeOptions.BottommostLevelCompaction.kForce);
+                                db.compactRange(store.engine().log(), null, null, all);
+                            }
+                            int live = db.getLiveFilesMetaData().size();
+                            Fixture running = new Fixture(dir.resolve("data"));
+                            Patience.await().until(() -> running.database(".sst").size() == live);
+                        });
+        spoilEndOfManifest(killed);
+        assertThat(killed.reopen()).isInstanceOf(StoreOpening.Damaged.class);
+    }
+}

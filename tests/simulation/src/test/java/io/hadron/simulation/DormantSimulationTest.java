@@ -1,0 +1,24 @@
+package io.hadron.simulation;
+
+import io.hadron.simulation.cluster.DormantSituation;
+import java.util.List;
+
+/** The runs whose partitions become dormant. */
+class DormantSimulationTest extends SimulatedMode {
+    private static final int QUICK_SEEDS = 3;
+    private static final int SEEDS = 100;
+
+    DormantSimulationTest() {
+        super("dormant partitions", SimulationOptions.seed(1).withDormancy(), QUICK_SEEDS, SEEDS);
+    }
+
+    @Override
+    List<Goals> goals() {
+        return List.of(Goals.situations(DormantSituation.values()));
+    }
+
+    @Override
+    List<Integer> pinned() {
+        return List.of(51, 10);
+    }
+}

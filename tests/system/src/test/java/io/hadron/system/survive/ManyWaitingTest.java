@@ -1,0 +1,179 @@
+package io.hadron.system.survive;
+
+import static io.hadron.system.survive.WaitingOrders.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Takes instances that rest on disk through the other features. The campaign has more of them than
+ * the heap could hold. {@code -Dhadron.waiting.instances} sets their number.
+ */
+@Tag("slow")
+@Timeout(3_600)
+class ManyWaitingTest {
+    private static final int FEW = Integer.getInteger("hadron.waiting.instances", 20_000);
+    private static final int MANY = Integer.getInteger("hadron.waiting.instances", 400_000);
+    private static final int SAMPLE = 100;
+
+    @TempDir Path folder;
+    private RealCluster home;
+    private RealCluster other;
+
+    @BeforeEach
+    void begin() {
+        home = new RealCluster(folder.resolve("home"));
+        other = new RealCluster(folder.resolve("other"));
+    }
+
+    @AfterEach
+    void end() {
+        home.close();
+        other.close();
+        assertThat(home.logs() + other.logs())
+                .doesNotContain("OutOfMemoryError", "InvariantViolation", "has stopped");
+    }
+
+    private static RealNode add(RealCluster cluster) {
+        return cluster.add().jvm("-Xmx128m");
+    }
+
+    /** Waits until a new node has got the state, and is a full member of all its groups. */
+    private static void awaitCopies(RealNode node) {
+        await().atMost(PATIENCE)
+                .until(() ->
+                        groups(node, "learner") == 0
+                                && groups(node, "follower") + groups(node, "leader") >= 2
+                                && node.metric("hadron_replication_under_replicated") == 0);
+    }
+
+    private static double groups(RealNode node, String role) throws IOException {
+        return node.metric("hadron_replication_groups{role=\"" + role + "\"}");
+    }
+
+    /** Returns orders from the oldest to the newest. Different rounds have different ones. */
+    private static IntStream sample(int count, int round) {
+        return IntStream.range(0, SAMPLE).map(i -> i * (count / SAMPLE) + round);
+    }
+
+    @Test
+    void theySurviveAKillAPromotionAndARestore() throws Exception {
+        killPromoteAndRestore(FEW);
+    }
+
+    @Test
+    @Tag("campaign")
+    void moreThanFitTheHeapSurviveThemToo() throws Exception {
+        killPromoteAndRestore(MANY);
+    }
+
+    private void killPromoteAndRestore(int count) throws Exception {
+        RealNode node = add(home).start();
+        RealNode mirror = add(other).start();
+        Path backup = folder.resolve("backup");
+        try (WaitingOrders shop = new WaitingOrders(home, "shop");
+                WaitingOrders copy = new WaitingOrders(other, "shop")) {
+            shop.define("7d");
+            shop.create(0, count);
+            node.kill();
+            node.start();
+            shop.approve(sample(count, 0));
+            assertThat(shop.say("backup run " + backup).json().path("instances").asInt())
+                    .isEqualTo(count - SAMPLE);
+
+            copy.apply("{kind: Link, metadata: {name: home}, spec: {url: '" + node.url() + "'}}");
+            copy.say("link mirror home shop/* --pipelines");
+            copy.until(now -> now.open() > 0);
+            mirror.kill();
+            shop.approve(sample(count, 1));
+            mirror.start();
+            copy.until(now -> now.open() == count - 2 * SAMPLE);
+            copy.say("wait Link/home --for caught-up --timeout 10m");
+            node.kill();
+            copy.say("link promote home --accept-loss --yes");
+            goOn(copy, count, 2);
+
+            copy.say("delete Pipeline/shop/fulfil Stream/shop/orders --allow-data-loss");
+            copy.say("backup restore " + backup + " --stream shop/orders");
+            goOn(copy, count, 1);
+        }
+    }
+
+    /** The orders of earlier rounds are done. All others wait, and are found by their keys. */
+    private static void goOn(WaitingOrders shop, int count, int round) {
+        long duplicates = shop.figures().duplicates();
+        shop.publish("created", sample(count, round));
+        shop.until(now -> now.duplicates() == duplicates + SAMPLE);
+        assertThat(
+                        shop.say("pipeline find order-" + round + " -n shop")
+                                .json()
+                                .findValuesAsText("state"))
+                .contains("WAITING");
+        shop.approve(sample(count, round));
+        assertThat(shop.figures().waiting()).isEqualTo(count - (round + 1L) * SAMPLE);
+    }
+
+    @Test
+    @Tag("campaign")
+    void aNewNodeGetsThemAndTakesOver() throws Exception {
+        RealNode first = add(home).start();
+        try (WaitingOrders shop = new WaitingOrders(home, "shop")) {
+            shop.define("7d");
+
+            shop.create(0, MANY);
+            RealNode second = add(home).start();
+            RealNode third = add(home).start();
+            home.awaitVoters(3);
+            shop.apply(
+                    "{kind: Stream, metadata: {namespace: shop, name: orders}, spec: {partitions: 1, replicas: 3}}");
+            shop.approve(sample(MANY, 0));
+            await().atMost(PATIENCE)
+                    .until(() ->
+                            (second.log() + third.log()).contains("was copied from another node"));
+            third.kill();
+            third.start();
+            awaitCopies(second);
+            awaitCopies(third);
+            shop.say("wait cluster --for whole --timeout 10m");
+        }
+        first.kill();
+        try (WaitingOrders shop = new WaitingOrders(home, "shop")) {
+            goOn(shop, MANY, 1);
+            RealNode fourth = add(home).start();
+            shop.say("node remove 1 --yes");
+            awaitCopies(fourth);
+            shop.say("wait cluster --for whole --timeout 10m");
+            shop.say("node cordon 3");
+            shop.say("node drain 2");
+            shop.say("node drain 3");
+            goOn(shop, MANY, 2);
+        }
+    }
+
+    @Test
+    @Tag("campaign")
+    void allTimeLimitsEndTogetherBesideAnotherTeam() throws Exception {
+        add(home).start();
+        try (WaitingOrders shop = new WaitingOrders(home, "shop");
+                WaitingOrders bank = new WaitingOrders(home, "bank")) {
+            bank.define("7d");
+            shop.define("10s");
+            shop.create(0, MANY);
+            bank.create(0, SAMPLE);
+            bank.approve(IntStream.range(0, SAMPLE));
+            shop.until(now -> now.parked() == MANY);
+            assertThat(shop.client.admin().pipelines().cancelParked("shop/fulfil", ""))
+                    .isEqualTo(MANY);
+            assertThat(shop.figures().open()).isZero();
+        }
+    }
+}
