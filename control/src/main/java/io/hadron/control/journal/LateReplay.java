@@ -22,8 +22,8 @@ final class LateReplay {
     }
 
     /**
-     * The replay has waited for a checkpoint. It asks for another leader at doubling intervals:
-     * all may be behind, and the lead may return to this node.
+     * The replay has waited for a checkpoint. It asks for another leader at doubling intervals: all
+     * may be behind, and the lead may return to this node.
      */
     void waited(long applied) {
         if (log.isServing() && ++waits >= CHECKPOINTS && Integer.bitCount(waits) == 1) {

@@ -87,16 +87,18 @@ class FullWorkflowTest {
         send(bench, producer, _ -> type, from, keys);
     }
 
-    static void send(PartitionBench bench, long producer, IntFunction<String> types, int from, int keys) {
+    static void send(
+            PartitionBench bench, long producer, IntFunction<String> types, int from, int keys) {
         var fate = new PartitionBench.Fate();
         try (BatchCodec codec = new BatchCodec()) {
             BatchBuilder batch =
                     new BatchBuilder(codec).begin(ByteBuffer.allocate(100 + 60 * keys));
             for (int key = from; key < from + keys; key++) {
-        var headers =
-                List.of(
-                        new RecordHeader(
-                                ReservedHeaders.TYPE, types.apply(key).getBytes(StandardCharsets.UTF_8)));
+                var headers =
+                        List.of(
+                                new RecordHeader(
+                                        ReservedHeaders.TYPE,
+                                        types.apply(key).getBytes(StandardCharsets.UTF_8)));
                 assertThat(
                                 batch.tryAppend(
                                         1_000,

@@ -137,8 +137,15 @@ final class PartitionBench implements AutoCloseable {
     }
 
     /** Has a learner that is down. */
-    PartitionBench(MemoryDisk disk, long term, MetadataView schema, LogSizes sizes, NodeId learner) {
-        this(disk, new FakeDirectory(), term == 1, LeaderHints.NONE, StorageLimits.DEFAULT, new Host(16 << 20, sizes, schema));
+    PartitionBench(
+            MemoryDisk disk, long term, MetadataView schema, LogSizes sizes, NodeId learner) {
+        this(
+                disk,
+                new FakeDirectory(),
+                term == 1,
+                LeaderHints.NONE,
+                StorageLimits.DEFAULT,
+                new Host(16 << 20, sizes, schema));
         learners = ReplicaSet.of(learner);
         lead(term);
     }

@@ -62,7 +62,8 @@ class RestingRowsTest {
 
     private void readAll(PartitionBench bench) {
         bench.until(() -> view(bench).head() == bench.partition.log().committedEnd());
-        bench.until(() -> bench.consumers.log().committedEnd() == bench.consumers.log().endOffset());
+        bench.until(
+                () -> bench.consumers.log().committedEnd() == bench.consumers.log().endOffset());
     }
 
     private void fill(int orders) throws InterruptedException {
@@ -98,11 +99,7 @@ class RestingRowsTest {
 
     @Test
     void aDiskQuotaHoldsOrdersBackAndTheirApprovalsPass() throws InterruptedException {
-        schema =
-                Schemas.of(
-                        quota("1MiB"),
-                        STREAM,
-                        PIPELINE);
+        schema = Schemas.of(quota("1MiB"), STREAM, PIPELINE);
         try (PartitionBench bench = start()) {
             send(bench, "order", ORDERS);
             bench.until(() -> problem(bench).contains("disk quota"));
@@ -158,7 +155,8 @@ class RestingRowsTest {
             pause(bench, false);
 
             bench.until(() -> {
-                assertThat(view(bench).flowCounts().waiting()).isEqualTo(view(bench).counts().open());
+                assertThat(view(bench).flowCounts().waiting())
+                        .isEqualTo(view(bench).counts().open());
                 return view(bench).counts().open() == ORDERS;
             });
         }
@@ -166,7 +164,8 @@ class RestingRowsTest {
 
     @ParameterizedTest
     @CsvSource({"5, 0", "24, 1", "48, 2"})
-    void aLeaderFarBehindItsLogAsksForAnotherAndServesIfNoneComes(int checkpoints, int handovers) throws InterruptedException {
+    void aLeaderFarBehindItsLogAsksForAnotherAndServesIfNoneComes(int checkpoints, int handovers)
+            throws InterruptedException {
         int each = 150;
         try (PartitionBench bench = startWithSnapshotsEvery(1 << 30)) {
             for (int i = 0; i < checkpoints; i++) {
@@ -179,7 +178,8 @@ class RestingRowsTest {
 
         try (PartitionBench bench = startWithSnapshotsEvery(16 << 10)) {
             assertThat(bench.handovers).hasValue(handovers);
-            assertThat(bench.ask(() -> view(bench).flowCounts().waiting())).isEqualTo(checkpoints * each);
+            assertThat(bench.ask(() -> view(bench).flowCounts().waiting()))
+                    .isEqualTo(checkpoints * each);
         }
     }
 
@@ -190,7 +190,8 @@ class RestingRowsTest {
         try (PartitionBench bench = start()) {
             send(bench, "check", 1);
             send(bench, "order", ORDERS);
-            bench.until(() -> problem(bench).contains("disk quota") && figures(bench, "q").getRows() == 1);
+            bench.until(() ->
+                    problem(bench).contains("disk quota") && figures(bench, "q").getRows() == 1);
 
             send(bench, "check", 2);
 
@@ -223,7 +224,11 @@ class RestingRowsTest {
     void aFullHeapLimitsTheRunningInstancesUntilItHasRoom() throws InterruptedException {
         int orders = 8_000;
         long others = 9 << 20;
-        schema = Schemas.of(STREAM, PIPELINE.replace("maxParallel: 10", "maxParallel: 10000").replace("1h}}", "1h}}, {name: b, after: [a]}"));
+        schema =
+                Schemas.of(
+                        STREAM,
+                        PIPELINE.replace("maxParallel: 10", "maxParallel: 10000")
+                                .replace("1h}}", "1h}}, {name: b, after: [a]}"));
         try (PartitionBench bench = start()) {
             send(bench, "order", orders);
             readAll(bench);
@@ -231,7 +236,9 @@ class RestingRowsTest {
 
             send(bench, "ok", orders);
 
-            bench.until(() -> view(bench).flowCounts().waiting() == 0 && problem(bench).contains("instances run at a time"));
+            bench.until(() ->
+                    view(bench).flowCounts().waiting() == 0
+                            && problem(bench).contains("instances run at a time"));
             assertThat(bench.ask(() -> view(bench).counts().running())).isLessThan(orders);
 
             bench.reader.heap().add(HeapAccount.Use.BACKLOG, -others);
@@ -241,7 +248,11 @@ class RestingRowsTest {
 
     @Test
     void timeLimitsWaitForTheirDeadLetters() throws InterruptedException {
-        schema = Schemas.of(STREAM, Schemas.document("Stream", "dead", ""), PIPELINE.replace("history:", "deadLetter: dead, history:"));
+        schema =
+                Schemas.of(
+                        STREAM,
+                        Schemas.document("Stream", "dead", ""),
+                        PIPELINE.replace("history:", "deadLetter: dead, history:"));
         Queue<ProduceCall> calls = new ArrayDeque<>();
         AtomicInteger letters = new AtomicInteger();
         try (PartitionBench bench = start()) {
@@ -253,7 +264,9 @@ class RestingRowsTest {
             long ended = bench.ask(() -> view(bench).counts().deadLettered());
             send(bench, "other", 1);
             readAll(bench);
-            assertThat(bench.ask(() -> view(bench).counts().deadLettered())).isEqualTo(ended).isLessThan(ORDERS);
+            assertThat(bench.ask(() -> view(bench).counts().deadLettered()))
+                    .isEqualTo(ended)
+                    .isLessThan(ORDERS);
 
             bench.until(() -> {
                 for (ProduceCall call = calls.poll(); call != null; call = calls.poll()) {
@@ -275,7 +288,8 @@ class RestingRowsTest {
         try (PartitionBench bench = start()) {
             bench.reader.heap().addPipelines(3); // leaves 1 MiB for marks
             for (int i = 0; i < batches; i++) {
-                FullWorkflowTest.send(bench, ++producer, key -> key % 2 == 0 ? "order" : "other", 0, BATCH);
+                FullWorkflowTest.send(
+                        bench, ++producer, key -> key % 2 == 0 ? "order" : "other", 0, BATCH);
             }
             send(bench, "ok", 10);
 
@@ -294,14 +308,20 @@ class RestingRowsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void rowsOutliveAForcedRecovery(boolean losesInput) throws InterruptedException {
-        try (var input = new ThreePartitions("history: 10, maxParallel: 10, stages: [{name: a, await: {types: [ok]}}]", HEAP)) {
+        try (var input =
+                new ThreePartitions(
+                        "history: 10, maxParallel: 10, stages: [{name: a, await: {types: [ok]}}]",
+                        HEAP)) {
             input.produce(0, "order", 0, 10);
             input.settle();
             long[] ends = input.ends(0);
             input.produce(0, "order", 10, 6_000);
             input.settle();
 
-            input.recover(0, losesInput ? ends[0] : Long.MAX_VALUE, losesInput ? Long.MAX_VALUE : ends[1]);
+            input.recover(
+                    0,
+                    losesInput ? ends[0] : Long.MAX_VALUE,
+                    losesInput ? Long.MAX_VALUE : ends[1]);
             assertThat(input.figures(0).getRows()).isPositive();
             input.produce(0, "ok", 0, 6_000);
             input.produce(0, "order", 6_000, 6_003);

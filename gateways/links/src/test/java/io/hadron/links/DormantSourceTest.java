@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class DormantSourceTest {
     @Test
     void aLinkCopiesRecordsAndProgressThatARestartHasLeftWithoutALeader() {
-        try (Site source = new Site(1, "cluster.dormantAfter=1s"); Site target = new Site(1, "cluster.dormantAfter=1s")) {
+        try (Site source = new Site(1, "cluster.dormantAfter=1s");
+                Site target = new Site(1, "cluster.dormantAfter=1s")) {
             source.apply("Stream", "asleep", "partitions: 2");
             source.apply("Group", "asleep", "stream: asleep");
             source.publish("asleep", "a", "b", "c");

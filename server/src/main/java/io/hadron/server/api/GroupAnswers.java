@@ -267,7 +267,13 @@ final class GroupAnswers {
             throws RequestFailure, InterruptedException {
         AtomicBoolean begun = new AtomicBoolean();
         GroupRound<Boolean> done =
-                rounds.onEach(group, onlyPartition, (consumers, reply) -> { begun.set(true); action.accept(consumers, reply); });
+                rounds.onEach(
+                        group,
+                        onlyPartition,
+                        (consumers, reply) -> {
+                            begun.set(true);
+                            action.accept(consumers, reply);
+                        });
         for (Failure failure : done.failures().values()) {
             ErrorCode code = ErrorCode.of(failure.getCode());
             // Clients repeat a refused seek, but give up on an unanswered one.

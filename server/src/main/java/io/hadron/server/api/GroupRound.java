@@ -49,7 +49,8 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
                 GroupInfo group, int onlyPartition, BiConsumer<ConsumerController, Reply<T>> action)
                 throws RequestFailure, InterruptedException {
             if (onlyPartition >= 0) {
-                new PartitionLookup(partitions, metadata).wakeAhead(group.streamId(), onlyPartition);
+                new PartitionLookup(partitions, metadata)
+                        .wakeAhead(group.streamId(), onlyPartition);
             }
             return round(group, onlyPartition, controller -> ask(controller, true, action));
         }

@@ -149,7 +149,8 @@ class StatusAnswersTest {
 
     @Test
     void aSetThatCanStillGrowIsUnderReplicated() {
-        assertThat(troublesOfTwoReplicas(3, ONE, TWO, new NodeId(3))).containsExactly("under-replicated");
+        assertThat(troublesOfTwoReplicas(3, ONE, TWO, new NodeId(3)))
+                .containsExactly("under-replicated");
         assertThat(troublesOfTwoReplicas(2, ONE, TWO, new NodeId(3))).isEmpty();
         assertThat(troublesOfTwoReplicas(3, ONE, TWO)).as("without a node for a third").isEmpty();
     }
@@ -157,7 +158,12 @@ class StatusAnswersTest {
     private static List<String> troublesOfTwoReplicas(int wanted, NodeId... nodes) {
         List<StateEntry> entries = new ArrayList<>(StartedNodes.of(List.of(nodes)).entries());
         entries.add(group(GROUP + 1, 0));
-        entries.add(new StateEntry.ObjectEntry(new SchemaObject.StreamInfo(ObjectMeta.created(new ObjectId(3), Labels.NONE, null, 0), QualifiedName.of("default", "orders"), StreamSpec.standard().withReplicas(wanted))));
+        entries.add(
+                new StateEntry.ObjectEntry(
+                        new SchemaObject.StreamInfo(
+                                ObjectMeta.created(new ObjectId(3), Labels.NONE, null, 0),
+                                QualifiedName.of("default", "orders"),
+                                StreamSpec.standard().withReplicas(wanted))));
         var counts = status(MetadataState.load(entries, 9)).getGroups();
         assertThat(counts.getUnderReplicated()).isEqualTo(counts.getTroublesCount());
         return counts.getTroublesList().stream().map(trouble -> trouble.getState()).toList();

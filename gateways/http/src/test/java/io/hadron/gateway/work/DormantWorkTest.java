@@ -25,12 +25,17 @@ class DormantWorkTest {
 
             assertThat(node.http().get(records(read) + "?from=first").ok()).hasSize(3);
 
-            assertThat(rejected.settle(rejected.one(rejected.group()), "'reject':'no'")).isEqualTo("OK");
+            assertThat(rejected.settle(rejected.one(rejected.group()), "'reject':'no'"))
+                    .isEqualTo("OK");
             awaitWake(rejected);
             assertThat(rejected.firstOutput().valueText()).isEqualTo("unwanted");
 
             node.http().post(records(staged), "order").ok();
-            assertThat(staged.settle(staged.one(staged.stage()), "'outputs':{'paid':{'value':'yes'}}")).isEqualTo("OK");
+            assertThat(
+                            staged.settle(
+                                    staged.one(staged.stage()),
+                                    "'outputs':{'paid':{'value':'yes'}}"))
+                    .isEqualTo("OK");
             awaitWake(staged);
             assertThat(staged.firstOutput().valueText()).isEqualTo("yes");
         }

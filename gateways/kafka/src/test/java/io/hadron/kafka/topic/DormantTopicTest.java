@@ -84,14 +84,21 @@ class DormantTopicTest {
             config.put("transactional.id", "waker");
             config.put("isolation.level", "read_committed");
             config.put("auto.offset.reset", "earliest");
-            try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-                    var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            try (var producer =
+                            new KafkaProducer<>(
+                                    config, new StringSerializer(), new StringSerializer());
+                    var consumer =
+                            new KafkaConsumer<>(
+                                    config, new StringDeserializer(), new StringDeserializer())) {
                 producer.initTransactions();
                 producer.beginTransaction();
                 sendToEach(producer, written);
                 producer.commitTransaction();
 
-                consumer.assign(IntStream.range(0, 3).mapToObj(i -> new TopicPartition(written, i)).toList());
+                consumer.assign(
+                        IntStream.range(0, 3)
+                                .mapToObj(i -> new TopicPartition(written, i))
+                                .toList());
                 AtomicInteger records = new AtomicInteger();
                 until(() -> records.addAndGet(consumer.poll(Duration.ofMillis(100)).count()) == 3);
             }
@@ -101,7 +108,12 @@ class DormantTopicTest {
     /** On a busy machine, the term may take longer than the node holds the question. */
     private static void assertAnswersOrWaits(TestCluster cluster, String topic) {
         var request = new ListOffsetsRequestData().setReplicaId(-1);
-        request.topics().add(new ListOffsetsTopic().setName(topic).setPartitions(List.of(new ListOffsetsPartition().setTimestamp(-1))));
+        request.topics()
+                .add(
+                        new ListOffsetsTopic()
+                                .setName(topic)
+                                .setPartitions(
+                                        List.of(new ListOffsetsPartition().setTimestamp(-1))));
         try (var client = cluster.raw(1)) {
             long askedNanos = System.nanoTime();
             ListOffsetsResponseData answer = client.call(request, 1);
