@@ -56,20 +56,26 @@ final class Backlog implements AutoCloseable {
 
     /** Adds a commit. From now on, readers see it. */
     synchronized void add(ByteBuffer changes, JournalPosition after) throws RocksDBException {
-        append(changes, after);
-        Changes.forEach(changes, (kind, family, key, _) -> note(kind, family, key, after.commit()));
+        append(
+                changes,
+                after,
+                (kind, family, key, value) -> {
+                    note(kind, family, key, after.commit());
+                    batch.visit(kind, family, key, value);
+                });
     }
 
     /** Adds and applies a commit. Until then, readers neither see it nor wait for it. */
     synchronized void applyAtOnce(ByteBuffer changes, JournalPosition after)
             throws RocksDBException {
-        append(changes, after);
+        append(changes, after, batch);
         apply();
     }
 
-    private void append(ByteBuffer changes, JournalPosition after) throws RocksDBException {
+    private void append(ByteBuffer changes, JournalPosition after, Changes.Visitor visitor)
+            throws RocksDBException {
         broken = true;
-        Changes.forEach(changes, batch);
+        Changes.forEach(changes, visitor);
         broken = false;
         position = after;
         commits++;
@@ -107,7 +113,6 @@ final class Backlog implements AutoCloseable {
             throw new RocksDBException("only a part of a commit has reached the backlog");
         }
         if (commits > 0 && position != null) {
-
             batch.put(position);
             batch.write(unlogged);
             applied = position.commit();

@@ -37,7 +37,9 @@ final class Changes implements AutoCloseable {
     }
 
     void put(byte family, byte[] key, ByteBuffer value) {
-        begin(PUT, family, key, value.remaining()).put(value.duplicate());
+        int size = value.remaining();
+        ByteBuffer into = begin(PUT, family, key, size);
+        into.put(into.position(), value, value.position(), size).position(into.position() + size);
     }
 
     void delete(byte family, byte[] key) {
