@@ -39,20 +39,22 @@ final class MachineHeap {
         long reserved = 0;
         long history = 0;
         long rows = 0;
+        long rowBytes = 0;
         int count = 0;
         for (StoredMachine machine : machines) {
             StoredMachine.Heap heap = machine.heap();
             held += heap.held();
             reserved += heap.reserved();
             history += heap.history();
-            rows += machine.rowBytes();
+            rows += machine.rowCount();
+            rowBytes += machine.rowBytes();
             count += heap.pipelines();
         }
         share.set(Use.BACKLOG, held);
         share.set(Use.RESERVED, reserved);
         share.set(Use.HISTORY, history);
         share.set(Use.CACHE, 0);
-        share.setRowBytes(rows);
+        share.setRows(rows, rowBytes);
         countPipelines(closed ? 0 : count);
     }
 

@@ -80,6 +80,11 @@ public interface StoredMachine {
         return false;
     }
 
+    /** Returns the number of instances that are rows. */
+    default long rowCount() {
+        return 0;
+    }
+
     /** Estimates the disk space that the rows keep in use. */
     default long rowBytes() {
         return 0;

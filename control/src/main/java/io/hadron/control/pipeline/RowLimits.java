@@ -55,15 +55,21 @@ record RowLimits(ObjectId id, PipelineWriter writer) {
         }
         SchemaObject.NamespaceInfo namespace =
                 writer.metadata().namespace(writer.partition.place().name().namespace());
-        // A pipeline with a few rows goes on, since it may send the events that end the others.
         return namespace == null
                         || namespace.maxDisk() == null
-                        || view.rowBytes() < HeapAccount.SMALL_BYTES
+                        || isExempt(view)
                         || writer.partition.heap().namespaceRowBytes() < namespace.maxDisk().bytes()
                 ? null
                 : "the open instances of the namespace take as much as its disk quota of "
                         + namespace.maxDisk()
                         + ". Raise the quota, or cancel instances";
+    }
+
+    private boolean isExempt(PipelineView view) {
+        // A pipeline with a few rows may send the events that end the others.
+        return view.rowBytes() < HeapAccount.SMALL_BYTES
+                // Below feature level 16 only the heap bounds instances, and an upgrade stops none.
+                || !writer.partition.heap().rowsExceedHeap(PipelineView.RESIDENT_BYTES);
     }
 
     /** Returns why instances wait longer than their document says, or null. */

@@ -143,6 +143,11 @@ final class StoredPipelines implements StoredMachine {
     }
 
     @Override
+    public long rowCount() {
+        return machine.view().rows();
+    }
+
+    @Override
     public long rowBytes() {
         return machine.view().rowBytes();
     }

@@ -70,6 +70,7 @@ public final class HeapAccount {
     private static final class Tenant {
         final AtomicLongArray used = new AtomicLongArray(USES);
 
+        final AtomicLong rows = new AtomicLong();
         final AtomicLong rowBytes = new AtomicLong();
 
         /** Guarded by the map's lock for the namespace. */
@@ -83,6 +84,7 @@ public final class HeapAccount {
         private final Tenant tenant;
         private final long[] own = new long[USES];
         private long sum;
+        private long rows;
         private long rowBytes;
         private boolean closed;
 
@@ -139,8 +141,10 @@ public final class HeapAccount {
         }
 
         /** Counts the state that has moved from the heap to the disk. */
-        public void setRowBytes(long bytes) {
-            if (bytes != rowBytes && !closed) {
+        public void setRows(long count, long bytes) {
+            if ((count != rows || bytes != rowBytes) && !closed) {
+                tenant.rows.addAndGet(count - rows);
+                rows = count;
                 tenant.rowBytes.addAndGet(bytes - rowBytes);
                 rowBytes = bytes;
             }
@@ -148,6 +152,12 @@ public final class HeapAccount {
 
         public long namespaceRowBytes() {
             return tenant.rowBytes.get();
+        }
+
+        /** Tells whether the namespace has more rows than the heap could hold as instances. */
+        public boolean rowsExceed(long heapBytes, long instanceBytes) {
+            return tenant.rows.get() * instanceBytes
+                    > Math.clamp(forState(heapBytes), heapBytes / 16, mostBacklog(heapBytes));
         }
 
         public long bytes() {
@@ -167,7 +177,7 @@ public final class HeapAccount {
                 for (Use use : Use.values()) {
                     set(use, 0);
                 }
-                setRowBytes(0);
+                setRows(0, 0);
                 replicas.decrementAndGet();
                 tenants.computeIfPresent(
                         namespace, (_, left) -> --left.replicas == 0 ? null : left);
@@ -208,7 +218,11 @@ public final class HeapAccount {
     }
 
     private long free(long heapBytes) {
-        return partial ? 0 : (heapBytes - ReplicaCost.ofReplicas(replicas.get())) / 3 * 2 - used();
+        return partial ? 0 : forState(heapBytes) - used();
+    }
+
+    private long forState(long heapBytes) {
+        return (heapBytes - ReplicaCost.ofReplicas(replicas.get())) / 3 * 2;
     }
 
     /** Tells whether a use may grow by these bytes. */

@@ -85,6 +85,11 @@ public final class PartitionHeap {
         return share.namespaceRowBytes();
     }
 
+    /** Tells whether the heap could not hold those instances, at this size for each. */
+    public boolean rowsExceedHeap(long instanceBytes) {
+        return share.rowsExceed(heapBytes(), instanceBytes);
+    }
+
     public ListRoom listRoom() {
         return account.listRoom(heapBytes());
     }

@@ -8,6 +8,7 @@ import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineView;
@@ -110,6 +111,28 @@ class RestingRowsTest {
             assertThat(bench.ask(() -> view(bench).counts().done())).isEqualTo(ORDERS);
             assertThat(bench.ask(() -> view(bench).flowCounts()))
                     .isEqualTo(new PipelineView.FlowCounts(0, 0, 10, 0));
+        }
+    }
+
+    @Test
+    void aQuotaAdmitsTheInstancesThatItAdmittedBeforeRows() throws InterruptedException {
+        schema = Schemas.atLevel(FeatureLevel.JOURNAL - 1, quota("1MiB"), STREAM, PIPELINE);
+        long heap = 2 * HEAP;
+        try (PartitionBench bench = new PartitionBench(disk, 1, schema, heap)) {
+            send(bench, "order", ORDERS);
+            readAll(bench);
+        }
+        disk.crash(MemoryDisk.Crash.PROCESS, new Random(1));
+        schema = Schemas.of(quota("1MiB"), STREAM, PIPELINE);
+        try (PartitionBench bench = new PartitionBench(disk, 2, schema, heap)) {
+            bench.until(() -> bench.partition.heap().namespaceRowBytes() > 1 << 20);
+
+            FullWorkflowTest.send(bench, ++producer, "order", ORDERS, 10);
+
+            bench.until(() -> {
+                assertThat(problem(bench)).doesNotContain("disk quota");
+                return view(bench).counts().open() == ORDERS + 10;
+            });
         }
     }
 

@@ -5,9 +5,6 @@ record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
     private static final int RUN_BYTES = 90;
     static final long RANGE_BYTES = 64;
 
-    /** About the least heap that is reserved for a resident instance. */
-    private static final long RESIDENT_BYTES = 320;
-
     /** A reserve up to this size hinders no other pipeline. */
     private static final long SMALL_KEY_BYTES = 256 << 10;
 
@@ -47,7 +44,7 @@ record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
     private long keyBytes() {
         InstanceRows rows = pipeline.instances.rows;
         long largest = rows.counts.keys.largestBytes();
-        long resident = Math.max(SMALL_KEY_BYTES, RESIDENT_BYTES * rows.size());
+        long resident = Math.max(SMALL_KEY_BYTES, PipelineView.RESIDENT_BYTES * rows.size());
         return largest <= resident || pipeline.waits.listens() ? largest : resident;
     }
 

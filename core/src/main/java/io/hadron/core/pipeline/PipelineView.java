@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A pipeline on one partition, for reading. */
 public final class PipelineView {
+    /** About the least heap that is reserved for a resident instance. */
+    public static final long RESIDENT_BYTES = 320;
+
     private static final int SCANNED = 1_000;
 
     final Pipeline pipeline;

@@ -178,6 +178,15 @@ public final class PipelinesView {
         return state.shelving.mayRead();
     }
 
+    /** Returns the sum of {@link PipelineView#rows}. */
+    public long rows() {
+        long count = 0;
+        for (Pipeline pipeline : state.pipelines.values()) {
+            count += pipeline.instances.rows.size();
+        }
+        return count;
+    }
+
     /** Returns the sum of {@link PipelineView#rowBytes}. */
     public long rowBytes() {
         long bytes = 0;
