@@ -69,7 +69,9 @@ record RowLimits(ObjectId id, PipelineWriter writer) {
         // A pipeline with a few rows may send the events that end the others.
         return view.rowBytes() < HeapAccount.SMALL_BYTES
                 // Below feature level 16 only the heap bounds instances, and an upgrade stops none.
-                || !writer.partition.heap().rowsExceedHeap(PipelineView.RESIDENT_BYTES);
+                || !writer.partition.heap().rowsExceedHeap(PipelineView.RESIDENT_BYTES)
+                // Only the head frees marks. If it waited too, no instance would ever end.
+                || !allowsScout(view);
     }
 
     /** Returns why instances wait longer than their document says, or null. */

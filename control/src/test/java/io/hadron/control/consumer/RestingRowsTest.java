@@ -36,6 +36,7 @@ class RestingRowsTest {
     private static final long HEAP = 32 << 20;
 
     private static final int ORDERS = 12_000;
+    private static final int DUPLICATES = 24_000;
     private static final int BATCH = 2_000;
     private static final String STREAM = Schemas.document("Stream", "orders", "");
     private static final String PIPELINE =
@@ -304,28 +305,52 @@ class RestingRowsTest {
 
     @Test
     void approvalsDoNotPassDuplicatesThatCannotBeMarked() throws InterruptedException {
+        fill(ORDERS);
+        try (PartitionBench bench = start()) {
+            pause(bench, true);
+            sendDuplicatesAndApprovals(bench);
+            limitDisk(bench, 128 << 20, SpaceState.FULL);
+            pause(bench, false);
+
+            bench.until(() -> problem(bench).contains("repeated triggers"));
+            assertThat(bench.ask(() -> problem(bench))).contains("is full");
+            assertThat(bench.ask(() -> view(bench).counts().done())).isZero();
+
+            limitDisk(bench, Long.MAX_VALUE, SpaceState.OK);
+            assertOnlyApprovedOrdersEnded(bench);
+        }
+    }
+
+    @Test
+    void approvalsPassAFullQuotaHoweverManyDuplicatesComeFirst() throws InterruptedException {
         schema = Schemas.of(quota("1GiB"), STREAM, PIPELINE);
         fill(ORDERS);
         schema = Schemas.of(quota("1MiB"), STREAM, PIPELINE);
-        int batches = 24;
         try (PartitionBench bench = start()) {
-            bench.reader.heap().addPipelines(3); // leaves 1 MiB for marks
-            for (int i = 0; i < batches; i++) {
-                FullWorkflowTest.send(
-                        bench, ++producer, key -> key % 2 == 0 ? "order" : "other", 0, BATCH);
-            }
-            send(bench, "ok", 10);
+            sendDuplicatesAndApprovals(bench);
 
-            bench.until(() -> problem(bench).contains("repeated triggers"));
-            assertThat(bench.ask(() -> problem(bench))).contains("disk quota");
-            assertThat(bench.ask(() -> view(bench).counts().done())).isZero();
+            bench.until(() ->
+                    view(bench).counts().done() == 10 && problem(bench).contains("disk quota"));
         }
         schema = Schemas.of(quota("1GiB"), STREAM, PIPELINE);
         try (PartitionBench bench = start()) {
-            readAll(bench);
-            assertThat(bench.ask(() -> view(bench).flowCounts()))
-                    .isEqualTo(new PipelineView.FlowCounts(ORDERS - 10, 0, batches * BATCH / 2, 0));
+            assertOnlyApprovedOrdersEnded(bench);
         }
+    }
+
+    private void sendDuplicatesAndApprovals(PartitionBench bench) {
+        bench.reader.heap().addPipelines(3); // leaves 1 MiB for marks
+        for (int sent = 0; sent < DUPLICATES; sent += BATCH / 2) {
+            FullWorkflowTest.send(
+                    bench, ++producer, key -> key % 2 == 0 ? "order" : "other", 0, BATCH);
+        }
+        send(bench, "ok", 10);
+    }
+
+    private void assertOnlyApprovedOrdersEnded(PartitionBench bench) {
+        readAll(bench);
+        assertThat(bench.ask(() -> view(bench).flowCounts()))
+                .isEqualTo(new PipelineView.FlowCounts(ORDERS - 10, 0, DUPLICATES, 0));
     }
 
     @ParameterizedTest
