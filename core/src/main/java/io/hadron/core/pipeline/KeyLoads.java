@@ -16,6 +16,14 @@ final class KeyLoads {
     private static final long FULL_BYTES = 8 << 20;
     private static final int FULL_MEANS = 4;
 
+    /** Events take up to this multiple of a load until their checkpoints are written. */
+    private static final int PEAK = 3;
+
+    // A slot is also full above this share of all slots. Its peak would then need more heap than
+    // all rows save, on each of many partitions.
+    private static final int FULL_SHARE = 6;
+    private static final long SMALL_BYTES = 4 << 10;
+
     /** The heap that the instances would take, by a hash of their key. Empty without instances. */
     private long[] loads = {};
 
@@ -70,7 +78,19 @@ final class KeyLoads {
     boolean isFull(long keyHash) {
         return sum > 0
                 && keyHash != InputEvent.NO_KEY
-                && loads[slot(keyHash)] > FULL_BYTES + FULL_MEANS * (sum >> BITS);
+                && loads[slot(keyHash)] > Math.min(fullBytes(), SMALL_BYTES + sum / FULL_SHARE);
+    }
+
+    private long fullBytes() {
+        return FULL_BYTES + FULL_MEANS * (sum >> BITS);
+    }
+
+    /**
+     * Returns the heap to reserve for the events of any one key. A slot may be overfull from before
+     * the pipeline took events. Its excess counts once, or a revision could stop other pipelines.
+     */
+    long peakBytes() {
+        return largestBytes() + (PEAK - 1) * Math.min(largestBytes(), fullBytes());
     }
 
     /** Returns an upper bound of the heap for the instances of any one key. */

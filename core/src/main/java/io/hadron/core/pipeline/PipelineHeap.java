@@ -43,9 +43,12 @@ record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
      */
     private long keyBytes() {
         InstanceRows rows = pipeline.instances.rows;
-        long largest = rows.counts.keys.largestBytes();
+        KeyLoads keys = rows.counts.keys;
+        if (rows.size() > 0 && pipeline.waits.listens()) {
+            return keys.peakBytes();
+        }
         long resident = Math.max(SMALL_KEY_BYTES, PipelineView.RESIDENT_BYTES * rows.size());
-        return largest <= resident || pipeline.waits.listens() ? largest : resident;
+        return Math.min(keys.largestBytes(), resident);
     }
 
     private long flowBytes(Resting flows) {

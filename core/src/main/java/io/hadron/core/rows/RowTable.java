@@ -180,8 +180,9 @@ public final class RowTable {
     public void insert(RowKey key, byte[] value) {
         number = number == 0 ? rows.nextNumber() : number;
         sections.add(key);
-        rows.changed(this, changed.isEmpty(), (long) ROW_BYTES + value.length);
-        changed.put(key, Optional.of(value));
+        boolean first = changed.isEmpty();
+        boolean replaces = changed.put(key, Optional.of(value)) != null;
+        rows.changed(this, first, (replaces ? 0L : ROW_BYTES) + value.length);
         closeWindow();
     }
 
@@ -192,8 +193,9 @@ public final class RowTable {
         }
         boolean wasFirst = queue && key.equals(first());
         sections.remove(key);
-        rows.changed(this, changed.isEmpty(), ROW_BYTES);
-        changed.put(key, Optional.empty());
+        boolean first = changed.isEmpty();
+        boolean replaces = changed.put(key, Optional.empty()) != null;
+        rows.changed(this, first, replaces ? 0 : ROW_BYTES);
         window.remove(key);
         if (wasFirst && !isEmpty()) {
             Sections.Section head = sections.first();

@@ -11,6 +11,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InstanceRowsTest {
     private static final String[] FLOW = {"pay await=paid continues", "ship after=pay"};
@@ -121,17 +123,51 @@ class InstanceRowsTest {
     }
 
     @Test
-    void theHeapKeepsRoomForAllInstancesOfOneKey() {
-        RowRig rig = RowRig.begun(FLOW);
-        for (int i = 0; i < MANY; i++) {
+    void theHeapKeepsRoomForAllRowsOfOneKey() {
+        int others = 6 * MANY;
+        RowRig rig = waiting(others + 1);
+        long spread = rig.view().openBytes();
+        for (int i = 1; i < MANY; i++) {
             rig.trigger(1);
         }
         rig.checkpoint();
+        assertThat(rig.view().rows()).isEqualTo(others + MANY);
         long reserved = rig.view().openBytes();
-        assertThat(waiting(MANY).view().openBytes()).isLessThan(reserved / 100);
+        assertThat(spread).isLessThan(reserved / 100);
         rig.send(1, "paid", 0);
-        assertThat(rig.view().flowCounts().waiting()).isZero();
-        assertThat(rig.view().heldBytes()).isLessThan(reserved);
+        assertThat(rig.view().flowCounts().waiting()).isEqualTo(others);
+        assertThat(heap(rig)).isLessThan(reserved);
+    }
+
+    /**
+     * Leaders fill 7/16 of the heap with reserves, and a replica gives its state up at 10/16. Keys
+     * may wake on all partitions at once, so each must keep within that ratio.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 6, 30})
+    void hotKeysWakeWithinTheirReserveAndNeedNoMoreThanInTheHeap(int keys) {
+        RowRig rig = RowRig.begun("pay await=paid", "sign await=signed", "ship after=pay,sign");
+        for (int i = 0; i < MANY; i++) {
+            rig.start(1 + i % keys);
+        }
+        long resident = rig.view().openBytes();
+        rig.checkpoint();
+        long reserved = rig.view().openBytes();
+        assertThat(reserved).isLessThan(resident * Math.min(12, 70 / keys) / 10 + (32 << 10));
+
+        rig.send(1, "paid", 0);
+        long woken = heap(rig);
+        rig.advance();
+        long writing = heap(rig);
+        rig.send(1, "signed", 0);
+
+        assertThat(rig.view().flowCounts().waiting()).isEqualTo(MANY - MANY / keys);
+        assertThat(List.of(woken, writing, heap(rig)))
+                .allSatisfy(bytes -> assertThat(bytes).isLessThan(reserved * 10 / 7));
+    }
+
+    private static long heap(RowRig rig) {
+        return rig.view().heldBytes() + rig.rows.heapBytes();
     }
 
     @Test
