@@ -5,6 +5,7 @@ import io.hadron.control.schedule.ScheduleCopies;
 import io.hadron.control.schedule.ScheduleEvents;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
+import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerMachine;
@@ -39,6 +40,12 @@ public final class ProgressReader {
     private final @Nullable ConsumerController controller;
     private final IntPredicate room;
     private final ProgressPage.Builder page = ProgressPage.newBuilder();
+
+    /** The index of the owner to read. */
+    private int next;
+
+    /** Set while that owner needs another turn. */
+    private @Nullable UnfinishedWalk walk;
 
     /**
      * @param room takes the bytes of an entry; false ends the page before that entry
@@ -75,7 +82,23 @@ public final class ProgressReader {
             return;
         }
         page.setConsumerLog(controller.log().group()).setConsumerTerm(controller.log().term());
-        for (SchemaObject owner : owners) {
+        readOn(controller, owners, reply);
+    }
+
+    private void readOn(
+            ConsumerController leader,
+            List<? extends SchemaObject> owners,
+            Reply<ProgressPage> reply) {
+        if (!leader.isLeading() || leader.log().term() != page.getConsumerTerm()) {
+            reply.fail(leader.notLeading());
+            return;
+        }
+        if (!partition.isServing() || partition.log().term() != page.getTerm()) {
+            reply.fail(partition.notServing());
+            return;
+        }
+        for (; next < owners.size(); next++) {
+            SchemaObject owner = owners.get(next);
             if (page.getMore() || !room.test(0)) {
                 page.setMore(true);
                 break;
@@ -83,13 +106,18 @@ public final class ProgressReader {
             if (owner instanceof ScheduleInfo schedule) {
                 addSchedule(schedule);
             } else if (!(owner instanceof SchemaObject.GroupInfo
-                    ? addGroup(controller.machine(), owner)
-                    : addPipeline(controller.pipelines(), owner))) {
+                    ? addGroup(leader.machine(), owner)
+                    : addPipeline(leader.pipelines(), owner))) {
                 reply.fail(starting(partition, owner.ref().name()));
                 return;
             }
+            if (walk != null) {
+                Shard shard = partition.shard();
+                shard.atTurnEnd(() -> shard.execute(() -> readOn(leader, owners, reply)));
+                return;
+            }
         }
-        controller.afterCommit(page.build(), reply);
+        leader.afterCommit(page.build(), reply);
     }
 
     static Failure starting(StreamController partition, String name) {
@@ -159,7 +187,7 @@ public final class ProgressReader {
         if (view == null) {
             return false;
         }
-        if (view.counts().open() > PipelineLimits.OPEN_INSTANCES) {
+        if (walk == null && view.counts().open() > PipelineLimits.OPEN_INSTANCES) {
             page.addWarnings(
                     pipeline.ref()
                             + " has too many open instances on "
@@ -173,24 +201,21 @@ public final class ProgressReader {
                             .build());
             return true;
         }
-        OffsetRanges.Builder builder = OffsetRanges.builder();
+        UnfinishedWalk own = walk != null ? walk : new UnfinishedWalk(view);
         try {
-            view.unfinishedInstances().forEachOrdered(builder::add);
+            walk = own.advance(view) ? null : own;
         } catch (DamagedRowException _) {
             return false; // the term has ended
         }
-        OffsetRanges instances = builder.build();
+        if (walk != null) {
+            return true;
+        }
         ProgressEntry.Builder entry =
-                entry(
-                                pipeline,
-                                new GroupProgress(
-                                        view.head(),
-                                        instances.plus(OffsetRanges.covering(view.undecided()))))
+                entry(pipeline, own.all())
                         .setOwner(ProgressOwner.OWNER_PIPELINE)
                         .setPaused(view.isPaused());
         ProgressDetails.Builder details = keyDetails(view);
-        details.addAllInstances(
-                ProgressWire.set(new GroupProgress(view.head(), instances).limited().unfinished()));
+        details.addAllInstances(ProgressWire.set(own.instances().limited().unfinished()));
         add(entry.setDetails(details).build());
         return true;
     }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.log.LogSizes;
 import io.hadron.control.log.StoredRows;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.consumer.GroupProgress;
+import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.pipeline.PipelineInput;
@@ -15,6 +18,7 @@ import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.replication.PushWindow;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.wire.PipelineFigures;
+import io.hadron.proto.wire.ProgressPage;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.memory.MemoryDisk;
@@ -24,13 +28,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many more orders wait than the heap holds. */
+@Tag("slow")
 class RestingRowsTest {
     /** Backlogs get 2 MiB of this heap. */
     private static final long HEAP = 32 << 20;
@@ -134,6 +142,37 @@ class RestingRowsTest {
                 assertThat(problem(bench)).doesNotContain("disk quota");
                 return view(bench).counts().open() == ORDERS + 10;
             });
+        }
+    }
+
+    @Test
+    void progressListsAllRowsAndLeavesTurnsToOtherWork() throws InterruptedException {
+        fill(ORDERS);
+        try (PartitionBench bench = start()) {
+            FullWorkflowTest.send(bench, ++producer, "ok", 4_000, 200);
+            readAll(bench);
+            var page = new CompletableFuture<ProgressPage>();
+            Reply<ProgressPage> reply =
+                    Reply.of(
+                            page::complete,
+                            failure -> page.completeExceptionally(new AssertionError(failure)));
+            AtomicInteger listed = new AtomicInteger();
+            IntPredicate room = bytes -> listed.addAndGet(bytes) >= 0;
+
+            bench.on(() -> {
+                new ProgressReader(bench.partition, bench.consumers, room)
+                        .read(List.copyOf(schema.pipelines()), reply);
+                assertThat(listed).as("in the first turn").hasValue(0);
+            });
+
+            bench.until(page::isDone);
+            // Each of the two terms begins with an offset of its own.
+            assertThat(page.join().getEntriesList())
+                    .map(ProgressWire::group)
+                    .containsExactly(
+                            new GroupProgress(
+                                    ORDERS + 202,
+                                    OffsetRanges.ofBounds(1, 4_001, 4_201, ORDERS + 1)));
         }
     }
 

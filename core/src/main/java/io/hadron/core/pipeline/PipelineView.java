@@ -149,13 +149,16 @@ public final class PipelineView {
         return Collections.unmodifiableSortedMap(pipeline.input.undecided);
     }
 
-    /** Returns the offsets of the instances that are open or have unplaced outputs, ascending. */
-    public LongStream unfinishedInstances() {
+    /** Returns the next offsets of instances that are open or have unplaced outputs, ascending. */
+    public LongStream unfinishedInstances(long from, long most) {
         return LongStream.concat(
-                        openOffsets(0),
-                        unplacedOutputs().mapToLong(output -> output.ref().offset()))
+                        openOffsets(from).limit(most),
+                        unplacedOutputs()
+                                .mapToLong(output -> output.ref().offset())
+                                .filter(offset -> offset >= from))
                 .sorted()
-                .distinct();
+                .distinct()
+                .limit(most);
     }
 
     /** See {@link PipelineProgress#keyIds}. */

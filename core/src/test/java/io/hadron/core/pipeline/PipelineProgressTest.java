@@ -27,9 +27,9 @@ class PipelineProgressTest {
         rig.start(2);
 
         assertThat(rig.phases()).containsExactly(Phase.DONE, Phase.RUNNING);
-        assertThat(rig.view().unfinishedInstances()).containsExactly(0L, 1L);
+        assertThat(rig.view().unfinishedInstances(0, 10)).containsExactly(0L, 1L);
         rig.placeAll();
-        assertThat(rig.view().unfinishedInstances()).containsExactly(1L);
+        assertThat(rig.view().unfinishedInstances(0, 10)).containsExactly(1L);
     }
 
     @Test
