@@ -7,7 +7,6 @@ import io.hadron.core.cluster.machine.LevelPlan;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.proto.ErrorCode;
@@ -208,7 +207,7 @@ final class StatusAnswers {
                             .filter(id ->
                                     !isThere(view, group, id)
                                             || detached.contains(id)
-                                            || (full.contains(id) && followsPartition(group, id))
+                                            || (full.contains(id) && !group.leader().equals(id))
                                             || stopped.getOrDefault(id, Set.of())
                                                     .contains(group.id().value()))
                             .toList();
@@ -241,11 +240,6 @@ final class StatusAnswers {
         return stream != null
                 && group.replicas().size() < Math.min(stream.spec().replicas(), usableNodes)
                 && !SystemStreams.contains(stream.name());
-    }
-
-    /** Only these replicas fall behind on a full disk. */
-    private static boolean followsPartition(ControlGroup group, NodeId id) {
-        return group.kind() == ControlGroupKind.SPC && !group.leader().equals(id);
     }
 
     private static GroupTrouble.Builder trouble(

@@ -61,10 +61,14 @@ class StatusAnswersTest {
             };
 
     private static StateEntry group(long id, int partition) {
+        return group(id, partition, ControlGroupKind.SPC);
+    }
+
+    private static StateEntry group(long id, int partition, ControlGroupKind kind) {
         return new StateEntry.ControlGroupEntry(
                 new ControlGroup(
                         new ControlGroupId(id),
-                        ControlGroupKind.SPC,
+                        kind,
                         new ObjectId(3),
                         partition,
                         List.of(ONE, TWO),
@@ -250,7 +254,10 @@ class StatusAnswersTest {
                         return List.of();
                     }
                 };
-        StatusResponse status = answers(full).status(state());
+        List<StateEntry> entries = new ArrayList<>(state().entries());
+        entries.add(group(GROUP + 1, 0, ControlGroupKind.SCC));
+        StatusResponse status = answers(full).status(MetadataState.load(entries, 9));
+        assertThat(status.getGroups().getUnderReplicated()).isEqualTo(2);
         assertThat(status.getNodesList())
                 .extracting(node -> node.getPropertiesOrDefault("space", ""))
                 .containsExactly("", "full");
