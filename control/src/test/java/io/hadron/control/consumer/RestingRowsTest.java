@@ -325,8 +325,8 @@ class RestingRowsTest {
 
             bench.until(() -> problem(bench).contains("time limits wait"));
             long ended = bench.ask(() -> view(bench).counts().deadLettered());
-            send(bench, "other", 1);
-            readAll(bench);
+            FullWorkflowTest.send(bench, ++producer, "ok", ORDERS - 1, 1);
+            bench.until(() -> view(bench).counts().done() == 1);
             assertThat(bench.ask(() -> view(bench).counts().deadLettered()))
                     .isEqualTo(ended)
                     .isLessThan(ORDERS);
@@ -338,7 +338,7 @@ class RestingRowsTest {
                 }
                 return view(bench).counts().open() + view(bench).unplaced() == 0;
             });
-            assertThat(letters).hasValue(ORDERS);
+            assertThat(letters).hasValue(ORDERS - 1);
         }
     }
 
