@@ -429,6 +429,11 @@ public final class PipelineView {
         return pipeline.instances.rows.diskBytes();
     }
 
+    /** See {@link PipelineEntry.RowsBegun}. */
+    public boolean usesRows() {
+        return pipeline.usesRows;
+    }
+
     /** See {@link PipelineEntry.Paced}. */
     public int mostRunning() {
         return pipeline.mostRunning;
