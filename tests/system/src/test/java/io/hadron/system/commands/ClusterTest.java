@@ -38,7 +38,12 @@ class ClusterTest {
                         "maintenanceUntil");
         assertThat(CliRun.fields(status.path("groups")))
                 .containsExactly(
-                        "total", "leaderless", "underReplicated", "unavailable", "troubles");
+                        "total",
+                        "leaderless",
+                        "dormant",
+                        "underReplicated",
+                        "unavailable",
+                        "troubles");
         assertThat(status.path("ready").asBoolean()).isTrue();
         JsonNode node = NODE.run("node", "list").json().path(0);
         assertThat(CliRun.fields(node))

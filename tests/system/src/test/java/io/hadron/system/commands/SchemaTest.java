@@ -97,7 +97,8 @@ class SchemaTest {
                         "serving",
                         "lowMark",
                         "committedEnd",
-                        "sizeBytes");
+                        "sizeBytes",
+                        "dormant");
         assertThat(partition.path("serving").asBoolean()).isTrue();
     }
 
