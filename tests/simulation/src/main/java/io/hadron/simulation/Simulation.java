@@ -303,8 +303,11 @@ public final class Simulation {
             return;
         }
         if (dormant != null) {
+            dormant.beginLastLull();
             runUntil(scheduler.now() + DormantRun.LAST_LULL_MS);
-            dormant.endLastLull();
+            if (isSound()) {
+                dormant.endLastLull();
+            }
         }
         producers.forEach(SimProducer::finish);
         members.forEach(SimMember::behave);

@@ -2,6 +2,7 @@ package io.hadron.simulation;
 
 import io.hadron.simulation.cluster.DormantSituation;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** The runs whose partitions become dormant. */
 class DormantSimulationTest extends SimulatedMode {
@@ -20,5 +21,10 @@ class DormantSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(51, 10);
+    }
+
+    @Test
+    void aTrimAtTheEndOfTheLastLullWakesItsPartitionInTime() {
+        play(SimulationOptions.seed(585).withDormancy());
     }
 }

@@ -8,13 +8,23 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.simulation.broker.Broker;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the promises of dormant partitions, D1 to D3. */
 final class DormantChecker {
+    private static final int SWEEPS_PER_IDLE_TIME = 10;
+
+    /**
+     * From a sweep to the controller without faults: the shard's turn (1 ms), an earlier command
+     * with its answer (4), the pause between commands (5), and the message (2).
+     */
+    private static final int COMMAND_MS = 12;
+
     private final RunScene scene;
+    private final Map<ControlGroup, Long> overtakenSinceMs = new HashMap<>();
     private int seen;
 
     DormantChecker(RunScene scene) {
@@ -63,23 +73,38 @@ final class DormantChecker {
         return group.dormant() != null && scene.end(group.id().value()) > group.dormant().end();
     }
 
-    /** Returns the groups that have to wake now. */
-    List<ControlGroup> overtaken() {
-        return scene.controller().state().controlGroups().stream()
-                .filter(this::isOvertaken)
-                .toList();
+    /**
+     * Checks that the next sweep removes each overtaken mark. Only for a cluster without faults.
+     */
+    void checkWakes() {
+        long nowMs = scene.scheduler.now();
+        long sweepMs = scene.controller().dormantAfter().toMillis() / SWEEPS_PER_IDLE_TIME;
+        for (ControlGroup group : scene.controller().state().controlGroups()) {
+            if (isOvertaken(group) && isKnownToReplicas(group)) {
+                long sinceMs = overtakenSinceMs.computeIfAbsent(group, _ -> nowMs);
+                expect(
+                        nowMs - sinceMs <= sweepMs + COMMAND_MS,
+                        "D2",
+                        group,
+                        "sleeps on, although it has had new entries since " + sinceMs);
+            }
+        }
     }
 
-    /**
-     * Checks a cluster that has had neither faults nor clients for a while.
-     *
-     * @param due the groups that had to wake a moment ago; a trim may have overtaken other marks
-     *     just now
-     */
-    void checkAtRest(List<ControlGroup> due) {
+    /** Even without faults, the simulated controller tells some decisions late. */
+    private boolean isKnownToReplicas(ControlGroup group) {
+        return group.replicas().stream()
+                .allMatch(node -> {
+                    Broker process = scene.cluster.process(node);
+                    return process == null
+                            || group.equals(process.metadata().view().controlGroup(group.id()));
+                });
+    }
+
+    /** Checks a cluster that has had neither faults nor clients for a while. */
+    void checkAtRest() {
         MetadataView view = scene.controller().state();
         for (ControlGroup group : view.controlGroups()) {
-            expect(!due.contains(group), "D2", group, "sleeps on, although it has new entries");
             if (Dormancy.isVacant(view, group)) {
                 expect(
                         hasFigures(scene.cluster.process(Dormancy.contact(view, group)), group),

@@ -5,7 +5,6 @@ import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.world.Crash;
 import io.hadron.simulation.world.Faults;
 import io.hadron.simulation.world.Links;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -13,11 +12,12 @@ import java.util.Objects;
  * the faults the clients stay away until the check at rest.
  */
 public final class DormantRun {
-    /** Longer than any restart, pause and election that the faults may have left. */
     public static final int LAST_LULL_MS = 8_000;
 
+    /** Longer than any restart, pause and lost command that the faults may have left. */
+    private static final int AFTERMATH_MS = 5_000;
+
     private static final int TICK_MS = 5;
-    private static final int WAKE_MS = 200;
 
     private final RunScene scene;
     private final Faults faults;
@@ -85,14 +85,19 @@ public final class DormantRun {
         }
     }
 
+    /** Notes the end of the faults. */
+    public void beginLastLull() {
+        scene.scheduler.after(AFTERMATH_MS, this::watchWakes);
+    }
+
+    private void watchWakes() {
+        scene.scheduler.after(1, this::watchWakes);
+        checker.checkWakes();
+    }
+
     /** Checks the dormant partitions, and lets the clients return for good. */
     public void endLastLull() {
-        List<ControlGroup> due = checker.overtaken();
-        scene.scheduler.after(
-                WAKE_MS,
-                () -> {
-                    checker.checkAtRest(due);
-                    checked = true;
-                });
+        checker.checkAtRest();
+        checked = true;
     }
 }
