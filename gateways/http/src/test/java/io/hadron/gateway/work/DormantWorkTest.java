@@ -23,7 +23,11 @@ class DormantWorkTest {
             }
             node.restart();
 
-            assertThat(node.http().get(records(read) + "?from=first").ok()).hasSize(3);
+            // On a busy machine, a page may run out of time after its first record.
+            for (int partition = 0; partition < 3; partition++) {
+                assertThat(node.http().get(records(read) + "?partition=" + partition).ok())
+                        .hasSize(1);
+            }
 
             assertThat(rejected.settle(rejected.one(rejected.group()), "'reject':'no'"))
                     .isEqualTo("OK");

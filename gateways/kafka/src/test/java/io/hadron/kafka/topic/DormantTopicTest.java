@@ -42,7 +42,10 @@ class DormantTopicTest {
             String read = cluster.newTopic(3);
             sendToEach(producer, written);
             sendToEach(producer, read);
-            until(() -> dormant(cluster, written) + dormant(cluster, read) == 6);
+            // A mark from before the records may still show. A change of the stream removes it at
+            // once.
+            cluster.apply("Stream", read, "partitions: 3, replicas: 3, maxRecordSize: 64KiB");
+            cluster.awaitDormant(written, read);
 
             cluster.stop(3);
             until(() ->
