@@ -29,6 +29,15 @@ record LogRows(
     /** The largest step of a migration, in multiples of the least log between two snapshots. */
     private static final int MOST_STEP = 64;
 
+    /** The part of the heap for the ids of triggers, over all pipelines. */
+    private static final int ID_SHARE = 16;
+
+    /**
+     * Bounds the resident ids in the same unit: each trigger searches them, and each new replica
+     * loads them, whatever its heap.
+     */
+    private static final int MOST_IDS = 16;
+
     @Override
     public RowBudget budget() {
         return budget(log.sizes(), heap, snapshotBytes.getAsLong());
@@ -44,7 +53,11 @@ record LogRows(
         long most = Math.max(unit / 32, Math.clamp(snapshotBytes / 2, heap.part(all), all));
         long share = Math.min(most, heap.part(2 * unit));
         long due = Math.clamp(Math.max(unit / 8, snapshotBytes), share, most);
-        return new RowBudget(share / 4, due, Math.min(2 * most, MOST_STEP * unit));
+        return new RowBudget(
+                share / 4,
+                due,
+                Math.min(2 * most, MOST_STEP * unit),
+                Math.min(heap.part(sizes.heapBytes() / ID_SHARE), MOST_IDS * unit));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.PipelineInput;
@@ -10,10 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forgets the ids of triggers after {@code dedupe}, once the events from before that time are read.
- * So neither a pause nor a backlog lets a repeat pass. Shard thread only.
+ * So neither a pause nor a backlog lets a repeat pass. Below feature level 16 ids cannot leave the
+ * heap, and are forgotten early when they fill their part of it. Shard thread only.
  */
 final class IdHorizon {
     private static final int HEAP_SHARE = 16;
+
+    /** A closed segment still takes some heap, so a smaller one stays open. */
+    private static final int LEAST_CLOSED_BYTES = 4 << 10;
 
     private final ObjectId id;
     private final PipelineWriter writer;
@@ -31,6 +36,14 @@ final class IdHorizon {
     /** Returns the time for the next call, or {@link Long#MAX_VALUE} if only a read brings work. */
     long run(PipelineView view) {
         TriggerIds ids = view.triggerIds();
+        if (ids.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long part = writer.partition.heap().pipelinePart(HEAP_SHARE);
+        boolean usesRows = writer.metadata().featureLevel() >= FeatureLevel.JOURNAL;
+        if (usesRows && ids.openBytes() > Math.max(LEAST_CLOSED_BYTES, part / 2)) {
+            writer.step(new PipelineInput.CloseIds(id));
+        }
         while (!ids.isEmpty()) {
             long expiresMs = ids.oldestMs() + dedupeMs(view);
             boolean due = expiresMs <= writer.nowMs();
@@ -39,7 +52,7 @@ final class IdHorizon {
                 end = writer.partition.log().committedEnd();
             }
             boolean over = due && view.head() >= end;
-            if (!over && ids.heapBytes() <= writer.partition.heap().pipelinePart(HEAP_SHARE)) {
+            if (!over && (usesRows || ids.heapBytes() <= part)) {
                 return due ? Long.MAX_VALUE : expiresMs;
             }
             writer.step(new PipelineInput.ForgetIds(id, !over));

@@ -2,9 +2,11 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.proto.batch.KeyHash;
 import io.hadron.proto.wire.PipelineFigures;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,16 +66,45 @@ class StrayEventsTest {
         }
     }
 
+    /** Ends more orders than the heap has room for ids. Only the first one still waits. */
+    private static void overfill(ThreePartitions input) {
+        input.id = "1";
+        input.shareHeap(HOME, 99); // leaves room for 2,330 ids
+        for (int key = 0; key < 6_000; key += 500) {
+            input.produce(HOME, "order", key, key + 500);
+            input.produce(HOME, "ok", Math.max(1, key), key + 500);
+            input.settle();
+        }
+    }
+
     @Test
-    void idsThatExceedTheirHeapAreAProblem() throws InterruptedException {
-        try (var input = new ThreePartitions("history: 0, " + SPEC, 2 << 20)) {
-            input.id = "1";
-            for (int key = 0; key < 15_000; key += 500) {
-                input.produce(HOME, "order", key, key + 500);
-                input.produce(HOME, "ok", key, key + 500);
-                input.settle();
-            }
+    void idsThatExceedTheirHeapAreAProblemBelowLevel16() throws InterruptedException {
+        try (var input =
+                new ThreePartitions("history: 0, " + SPEC, 32 << 20, FeatureLevel.JOURNAL - 1)) {
+            overfill(input);
             assertThat(input.figures(HOME).getProblem()).contains("Shorten dedupe");
+            input.produce(HOME, "order", 0, 10);
+            input.settle();
+            assertThat(input.figures(HOME).getDuplicates()).as("the waiting order").isOne();
+        }
+    }
+
+    @Test
+    void idsThatExceedTheirHeapStopRepeatsUntilTheirTimeIsOver() throws InterruptedException {
+        try (var input = new ThreePartitions("history: 0, " + SPEC, 32 << 20)) {
+            overfill(input);
+            input.kill(HOME);
+            input.start(HOME);
+            input.produce(HOME, "order", 0, 10);
+            input.settle();
+            assertThat(input.figures(HOME).getDuplicates()).isEqualTo(10);
+            assertThat(input.figures(HOME).getProblem()).isEmpty();
+            input.skip(HOME, Duration.ofHours(25));
+            input.produce(HOME, "other", 0, 1);
+            input.settle();
+            input.produce(HOME, "order", 1, 10);
+            input.settle();
+            assertThat(input.figures(HOME).getDuplicates()).isEqualTo(10);
         }
     }
 

@@ -156,6 +156,11 @@ final class ThreePartitions implements TransactionPost, AutoCloseable {
         until(() -> fate.acks.get() > 0);
     }
 
+    /** Lets further pipelines take their parts of a node's heap, until it ends. */
+    void shareHeap(int index, int pipelines) {
+        up.get(index).reader.heap().addPipelines(pipelines);
+    }
+
     /** Sets the clock of a node this far ahead. */
     void skip(int index, Duration time) {
         PartitionBench bench = up.get(index);

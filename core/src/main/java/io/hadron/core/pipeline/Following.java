@@ -145,14 +145,18 @@ final class Following {
             sourcePaused = paused;
             pipeline.paused = paused;
         }
-        pipeline.triggerIds.keep(TriggerIds.Kept.read(in));
-        ids.forEach(segment -> pipeline.triggerIds.readSegment(new ByteReader(segment.bytes())));
+        pipeline.triggerIds.endRound(
+                TriggerIds.Kept.read(in), ids.stream().map(Following::segment).toList());
         drop(ids);
         drop(unplaced);
         unplaced.addAll(outputs);
         outputs.clear();
         merging = true;
         complete = true;
+    }
+
+    private static IdSegment segment(CopyRow row) {
+        return IdSegment.read(new ByteReader(row.bytes()));
     }
 
     void merge(int most) {
@@ -199,6 +203,7 @@ final class Following {
         drop(rows.values());
         rowBytes = 0;
         shelved.drop();
+        pipeline.triggerIds.dropStaged();
         drop(outputs);
         drop(ids);
     }
@@ -263,14 +268,22 @@ final class Following {
     /** Estimates the heap that {@link #shelve} would free. */
     long looseBytes() {
         CopyRow last = rows.get(filling);
-        return rowBytes - (last == null ? 0 : last.heapBytes());
+        return rowBytes
+                - (last == null ? 0 : last.heapBytes())
+                + looseIds().stream().mapToLong(CopyRow::heapBytes).sum();
+    }
+
+    private List<CopyRow> looseIds() {
+        return ids.subList(0, Math.max(0, ids.size() - 1));
     }
 
     /**
-     * The last instance stays, since it may lack payloads. So an unfinished round always takes some
-     * heap.
+     * The last instance stays, since it may lack payloads, and so does the last segment of ids. So
+     * an unfinished round always takes some heap.
      */
     void shelve() {
+        looseIds().forEach(row -> pipeline.triggerIds.stage(segment(row)));
+        drop(looseIds());
         for (long offset : List.copyOf(rows.keySet())) {
             if (offset != filling) {
                 CopyRow row = take(offset);
@@ -281,6 +294,7 @@ final class Following {
     }
 
     void unshelve() {
+        ids.addAll(0, pipeline.triggerIds.takeStaged().stream().map(this::counted).toList());
         while (!shelved.isEmpty()) {
             long offset = shelved.first();
             put(offset, take(offset));

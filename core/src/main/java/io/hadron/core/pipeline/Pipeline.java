@@ -360,7 +360,7 @@ final class Pipeline {
             following.releaseAll();
         }
         instances.rows.drop();
-        triggerIds.unshelve();
+        triggerIds.drop();
         instances
                 .resident
                 .values()

@@ -225,6 +225,12 @@ public sealed interface PipelineEntry {
      */
     record IdsForgotten(ObjectId pipeline, boolean early) implements OutcomeEntry {}
 
+    /**
+     * An empty segment of {@link TriggerIds} begins, so that the one before may leave the heap.
+     * Only after {@link RowsBegun}.
+     */
+    record IdsClosed(ObjectId pipeline) implements OfRows {}
+
     /** Fixes the form of a stage's keys below an offset. See {@link KeyForms}. */
     record KeysChosen(ObjectId pipeline, String stage, long end, boolean byWork)
             implements PipelineEntry {}

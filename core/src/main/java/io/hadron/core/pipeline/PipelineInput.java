@@ -269,6 +269,9 @@ public sealed interface PipelineInput {
     /** See {@link PipelineEntry.IdsForgotten}. The pipeline must have ids. */
     record ForgetIds(ObjectId pipeline, boolean early) implements PipelineInput {}
 
+    /** See {@link PipelineEntry.IdsClosed}. The pipeline must have ids. */
+    record CloseIds(ObjectId pipeline) implements PipelineInput {}
+
     /** See {@link PipelineEntry.Identified}. Instances that are gone are ignored. */
     record Identify(PipelineEntry.Identified entry) implements PipelineInput {}
 

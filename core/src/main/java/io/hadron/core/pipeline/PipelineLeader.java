@@ -123,6 +123,11 @@ final class PipelineLeader {
             case PipelineInput.Resume in -> step = resumptions.resume(in);
             case PipelineInput.Resolve in ->
                     step = new Resolutions(state, record, clock).resolve(in);
+            case PipelineInput.CloseIds in -> {
+                if (state.usesRows) {
+                    record.decideLazily(new PipelineEntry.IdsClosed(in.pipeline()));
+                }
+            }
             case PipelineInput.ForgetIds in ->
                     record.decideLazily(new PipelineEntry.IdsForgotten(in.pipeline(), in.early()));
             case PipelineInput.Identify in -> record.decide(in.entry());

@@ -124,6 +124,7 @@ public final class PipelineRecords {
             }
             case PipelineEntry.RowsBegun _ -> out.writeNumber(80);
             case PipelineEntry.Paced e -> numbers(out, 81, e.pipeline().value(), e.mostRunning());
+            case PipelineEntry.IdsClosed e -> numbers(out, 82, e.pipeline().value());
             case Woken e -> numbers(out, 5, e.pipeline().value(), e.dueMs(), e.atMs());
             case Taken e -> {
                 write(out, 6, e.ref(), e.atMs());
@@ -242,6 +243,7 @@ public final class PipelineRecords {
                             in.readObject(), in.readText(), in.readNumber(), in.readFlag());
             case 80 -> new PipelineEntry.RowsBegun();
             case 81 -> new PipelineEntry.Paced(in.readObject(), in.readInt());
+            case 82 -> new PipelineEntry.IdsClosed(in.readObject());
             default -> FlowRecords.read(in, type, item);
         };
     }

@@ -149,6 +149,7 @@ final class PipelineState {
                     change(e.ref().pipeline(), lastMs, p -> attempts.extended(p, e));
             case PipelineEntry.Reopened e ->
                     change(e.ref().pipeline(), e.atMs(), p -> attempts.reopened(p, e));
+            case PipelineEntry.IdsClosed e -> require(e.pipeline()).triggerIds.closeNewest();
             case PipelineEntry.IdsForgotten e ->
                     require(e.pipeline()).triggerIds.forgetOldest(e.early());
             case PipelineEntry.Identified e -> require(e.pipeline()).waits.identified(e);
@@ -242,6 +243,7 @@ final class PipelineState {
         Invariant.check(safeguarded && !usesRows, "the rules of level 16 begin out of order");
         usesRows = true;
         pipelines.values().forEach(pipeline -> pipeline.usesRows = true);
+        pipelines.values().forEach(pipeline -> pipeline.triggerIds.mark());
         shelving.mark();
     }
 

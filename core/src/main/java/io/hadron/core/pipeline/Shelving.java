@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.rows.RowBudget;
+import java.util.function.ToLongFunction;
 
 /**
  * Decides when the resting instances of a partition become rows, and when work must wait for that.
@@ -27,6 +28,14 @@ final class Shelving {
         return bytes;
     }
 
+    private long sumOfIds(ToLongFunction<TriggerIds> figure) {
+        long sum = 0;
+        for (Pipeline pipeline : state.pipelines.values()) {
+            sum += figure.applyAsLong(pipeline.triggerIds);
+        }
+        return sum;
+    }
+
     /** Counts the growth from here on. */
     void mark() {
         leftBytes = looseBytes();
@@ -34,14 +43,18 @@ final class Shelving {
 
     long grownBytes() {
         return state.usesRows
-                ? Math.max(0, looseBytes() - leftBytes) + state.rows.changedBytes()
+                ? Math.max(0, looseBytes() - leftBytes)
+                        + state.rows.changedBytes()
+                        + sumOfIds(TriggerIds::grownBytes)
                 : 0;
     }
 
     boolean isDue() {
         return state.usesRows
                 && (state.rows.hasDropped()
-                        || Math.max(0, looseBytes() - pinnedBytes) + state.rows.changedBytes()
+                        || Math.max(0, looseBytes() - pinnedBytes)
+                                        + state.rows.changedBytes()
+                                        + sumOfIds(TriggerIds::dueBytes)
                                 > state.rows.budget().dueBytes());
     }
 
@@ -60,7 +73,9 @@ final class Shelving {
     }
 
     boolean mayRead() {
-        return !state.payloads.onDisk.isEmpty() || isDue();
+        return !state.payloads.onDisk.isEmpty()
+                || isDue()
+                || (state.usesRows && sumOfIds(ids -> ids.mayRead() ? 1 : 0) > 0);
     }
 
     void run(Runnable onProgress) {
@@ -77,9 +92,7 @@ final class Shelving {
             if (loose > budget.keptBytes()) {
                 most -= pipeline.shelf.shelve(most, onProgress);
             }
-            if (pipeline.triggerIds.heapBytes() > budget.keptBytes()) {
-                pipeline.triggerIds.shelve();
-            }
+            pipeline.triggerIds.shelve();
         }
         mark();
         pinnedBytes = loose > budget.keptBytes() && most > 0 ? leftBytes : 0;

@@ -205,6 +205,7 @@ public final class StateExport {
 
     public void close() {
         pipeline.instances.watchers.remove(unsent);
+        sentIds.close();
         state.exports.remove(this);
     }
 }

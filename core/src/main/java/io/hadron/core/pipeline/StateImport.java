@@ -186,7 +186,8 @@ public final class StateImport {
                 expected.add(output.output().blob());
                 return List.of(output.stream());
             }
-            case IDS -> new TriggerIds(Rows.none()).readSegment(in);
+            case IDS ->
+                    require(IdSegment.read(in).isWellFormed(), "ids are too many or out of order");
             case END -> checkHead(in, page);
             case GONE, BEGIN -> require(in.atEnd(), "an item has the wrong size");
             case PAYLOAD -> expected.remove();

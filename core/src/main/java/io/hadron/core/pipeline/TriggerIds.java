@@ -2,12 +2,10 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
-import io.hadron.core.rows.RowKey;
-import io.hadron.core.rows.RowTable;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,81 +20,19 @@ public final class TriggerIds {
      */
     private static final int SEGMENTS = 32;
 
-    private static final int SEGMENT_IDS = 16_384;
     private static final int SEGMENT_BYTES = 64;
 
-    private final Deque<Segment> segments = new ArrayDeque<>();
+    /** The last one is open: it may grow, and has no row. */
+    private final Deque<IdSegment> segments = new ArrayDeque<>();
 
-    /** The segments that no longer change, so that snapshots need not repeat them. */
-    private final RowTable rows;
+    /** The first segments of an unfinished round of a copy. Each has a row. */
+    private final List<IdSegment> staged = new ArrayList<>(0);
 
-    private long count;
+    private final IdShelf shelf;
     private long evictedMs;
 
-    private static final class Segment {
-        final long firstMs;
-        long lastMs;
-        long[] ids = new long[4];
-        int size;
-
-        /** The number of the segment's row; 0 = it has none. */
-        long row;
-
-        /**
-         * The partitioning hash of the first key, and the greatest divisor of its distances to all
-         * others.
-         */
-        int hash = -1;
-
-        int stride;
-
-        Segment(long firstMs) {
-            this.firstMs = firstMs;
-        }
-
-        void noteKey(long keyHash) {
-            int next = (int) (keyHash >>> 32) & Integer.MAX_VALUE;
-            hash = hash < 0 ? next : hash;
-            for (int other = Math.abs(next - hash); other != 0; ) {
-                int rest = stride % other;
-                stride = other;
-                other = rest;
-            }
-        }
-
-        Segment copy() {
-            Segment copy = new Segment(firstMs);
-            copy.lastMs = lastMs;
-            copy.ids = ids.clone();
-            copy.size = size;
-            copy.hash = hash;
-            copy.stride = stride;
-            return copy;
-        }
-
-        void write(ByteWriter out) {
-            PipelineRecords.numbers(out, firstMs, lastMs, hash + 1L, stride, size);
-            for (int i = 0; i < size; i++) {
-                out.writeSigned(ids[i] - (i == 0 ? 0 : ids[i - 1]));
-            }
-        }
-
-        int find(long id) {
-            return Arrays.binarySearch(ids, 0, size, id);
-        }
-
-        void insert(long id) {
-            int at = -find(id) - 1;
-            if (size == ids.length) {
-                ids = Arrays.copyOf(ids, Math.min(SEGMENT_IDS, size + size / 8 + 4));
-            }
-            System.arraycopy(ids, at, ids, at + 1, size++ - at);
-            ids[at] = id;
-        }
-    }
-
     TriggerIds(Rows rows) {
-        this.rows = rows.table();
+        this.shelf = new IdShelf(rows);
     }
 
     /**
@@ -110,45 +46,46 @@ public final class TriggerIds {
         if (has(trigger.id(), trigger.keyCheck())) {
             return false;
         }
-        Segment last = segments.peekLast();
-        if (last == null || last.size == SEGMENT_IDS || atMs - last.firstMs > dedupeMs / SEGMENTS) {
-            last = new Segment(atMs);
-            segments.add(last);
+        IdSegment last = segments.peekLast();
+        if (last == null
+                || last.size == IdSegment.MOST_IDS
+                || atMs - last.firstMs > dedupeMs / SEGMENTS) {
+            last = new IdSegment(atMs);
+            append(last);
         }
         if (trigger.keyHash() != InputEvent.NO_KEY) {
             last.noteKey(trigger.keyHash());
         }
-        unshelve(last);
-        last.insert(trigger.id() ^ trigger.keyCheck());
+        shelf.insert(last, trigger.id() ^ trigger.keyCheck());
         last.lastMs = atMs;
-        count++;
         return true;
+    }
+
+    private void append(IdSegment segment) {
+        segments.add(segment);
+        shelf.add(segment);
+    }
+
+    /** See {@link PipelineEntry.IdsClosed}. */
+    void closeNewest() {
+        append(new IdSegment(segments.getLast().lastMs));
     }
 
     /** See {@link PipelineEntry.IdsForgotten}. */
     void forgetOldest(boolean early) {
-        Segment oldest = segments.remove();
-        unshelve(oldest);
-        count -= oldest.size;
+        IdSegment oldest = segments.remove();
+        shelf.remove(oldest);
         evictedMs = early ? oldest.lastMs : evictedMs;
     }
 
+    /** Reads the disk if ids have left the heap. */
     public boolean has(long id, long keyCheck) {
-        for (Segment segment : segments) {
-            if (segment.find(id ^ keyCheck) >= 0) {
-                return true;
-            }
-        }
-        return false;
+        return shelf.has(id ^ keyCheck);
     }
 
     /** Tells whether publishers choose another partition for the key of a remembered trigger. */
     boolean hasGuests(int partition, int partitions) {
-        return segments.stream()
-                .anyMatch(each ->
-                        each.hash >= 0
-                                && (each.hash % partitions != partition
-                                        || each.stride % partitions != 0));
+        return segments.stream().anyMatch(each -> each.hasGuests(partition, partitions));
     }
 
     public boolean isEmpty() {
@@ -166,7 +103,17 @@ public final class TriggerIds {
     }
 
     public long heapBytes() {
-        return (Long.BYTES + 1) * count + (long) SEGMENT_BYTES * segments.size();
+        return shelf.heapBytes() + (long) SEGMENT_BYTES * (segments.size() + staged.size());
+    }
+
+    /** Returns the heap for the open segment, which no checkpoint can free. */
+    public long openBytes() {
+        return isEmpty() ? 0 : IdShelf.ID_BYTES * segments.getLast().size;
+    }
+
+    /** Estimates the disk for the ids that exceed their part of the heap. */
+    public long diskBytes() {
+        return shelf.diskBytes();
     }
 
     void write(ByteWriter out) {
@@ -176,82 +123,76 @@ public final class TriggerIds {
 
     void read(ByteReader in) {
         evictedMs = in.readNumber();
-        Lists.each(in, () -> readSegment(in));
+        Lists.each(in, () -> append(IdSegment.read(in)));
+    }
+
+    // ------------------------------------------------------------------ rows
+
+    /** Estimates the changed rows that would bring the ids within their part of the heap. */
+    long dueBytes() {
+        return shelf.dueBytes(segments.peekLast());
+    }
+
+    /** Returns the part of {@link #dueBytes} that ids have caused since the {@link #mark}. */
+    long grownBytes() {
+        return shelf.grownBytes(segments.peekLast());
+    }
+
+    void mark() {
+        shelf.mark();
+    }
+
+    boolean mayRead() {
+        return shelf.mayRead(segments.peekLast());
     }
 
     void shelve() {
-        for (Segment segment : segments) {
-            if (segment.row == 0 && !segment.equals(segments.getLast())) {
-                ByteWriter out = new ByteWriter();
-                segment.write(out);
-                segment.row = rows.end().offset() + 1;
-                rows.insert(RowKey.of(segment.row), out.toBytes());
-            }
-        }
+        shelf.shelve(segments.peekLast());
     }
 
     void unshelve() {
-        rows.drop();
-        segments.forEach(segment -> segment.row = 0);
+        segments.forEach(shelf::fetch);
+        staged.forEach(shelf::fetch);
+        shelf.drop();
     }
 
-    private void unshelve(Segment segment) {
-        if (segment.row != 0) {
-            rows.delete(RowKey.of(segment.row));
-            segment.row = 0;
-        }
+    /** Deletes the rows of a deleted pipeline. */
+    void drop() {
+        shelf.drop();
     }
 
     void writeWithRows(ByteWriter out) {
         out.writeNumber(evictedMs);
-        rows.write(out);
-        Lists.write(
-                out,
-                segments,
-                segment -> {
-                    out.writeNumber(segment.row);
-                    if (segment.row == 0) {
-                        segment.write(out);
-                    }
-                });
+        shelf.write(out);
+        Lists.write(out, segments, segment -> shelf.writeSegment(out, segment));
+        if (shelf.hasRows()) {
+            Lists.write(out, staged, segment -> shelf.writeSegment(out, segment));
+        }
     }
 
     void readWithRows(ByteReader in) {
         evictedMs = in.readNumber();
-        rows.read(in);
-        Lists.each(
-                in,
-                () -> {
-                    long row = in.readNumber();
-                    readSegment(
-                            row == 0
-                                    ? in
-                                    : new ByteReader(
-                                            ByteBuffer.wrap(rows.require(RowKey.of(row)))));
-                    segments.getLast().row = row;
-                });
-    }
-
-    void readSegment(ByteReader in) {
-        Segment segment = new Segment(in.readNumber());
-        segment.lastMs = in.readNumber();
-        segment.hash = (int) (in.readNumber() - 1);
-        segment.stride = in.readInt();
-        segment.size = in.readCount(1);
-        segment.ids = new long[segment.size];
-        for (int i = 0; i < segment.size; i++) {
-            segment.ids[i] = in.readSigned() + (i == 0 ? 0 : segment.ids[i - 1]);
+        shelf.read(in);
+        Lists.each(in, () -> append(shelf.readSegment(in)));
+        if (shelf.hasRows()) {
+            Lists.each(in, () -> stage(shelf.readSegment(in)));
         }
-        count += segment.size;
-        segments.add(segment);
+        mark();
     }
 
     // ------------------------------------------------------------------ copies
 
     /** The segments that a copy has. */
     static final class Sent {
-        private List<Segment> segments = List.of();
+        private List<IdSegment> segments = List.of();
         private int lastSize;
+        private final Deque<IdSegment> unread = new ArrayDeque<>();
+
+        /** Gives up the segments whose writers have not run. */
+        void close() {
+            unread.forEach(segment -> segment.readers--);
+            unread.clear();
+        }
     }
 
     /** The range of its segments that a copy keeps. Those of the round follow them. */
@@ -270,34 +211,74 @@ public final class TriggerIds {
                 || (!isEmpty() && segments.getLast().size != sent.lastSize);
     }
 
-    /** Passes on a writer for each segment that the copy lacks. A writer may run later. */
+    /**
+     * Passes on a writer for each segment that the copy lacks. A writer may run later, once, even
+     * if its segment is forgotten by then.
+     */
     Kept export(Sent sent, Consumer<Consumer<ByteWriter>> lacking) {
-        List<Segment> old = sent.segments;
+        List<IdSegment> old = sent.segments;
         if (!old.isEmpty() && old.getLast().size != sent.lastSize) {
             old = old.subList(0, old.size() - 1);
         }
-        List<Segment> now = List.copyOf(segments);
+        List<IdSegment> now = List.copyOf(segments);
         int from = now.isEmpty() ? 0 : Math.max(0, old.indexOf(now.getFirst()));
         int kept = 0;
         while (kept < Math.min(now.size(), old.size() - from)
                 && now.get(kept).equals(old.get(from + kept))) {
             kept++;
         }
-        for (Segment segment : now.subList(kept, now.size())) {
+        for (IdSegment segment : now.subList(kept, now.size())) {
             // Only the last segment still changes.
-            lacking.accept((segment.equals(now.getLast()) ? segment.copy() : segment)::write);
+            IdSegment fixed = segment.equals(now.getLast()) ? segment.copy() : segment;
+            fixed.readers++;
+            sent.unread.add(fixed);
+            lacking.accept(out -> {
+                shelf.readable(fixed).write(out);
+                sent.unread.remove(fixed);
+                fixed.readers--;
+            });
         }
         sent.segments = now;
         sent.lastSize = now.isEmpty() ? 0 : now.getLast().size;
         return new Kept(from, kept, evictedMs);
     }
 
-    void keep(Kept kept) {
-        List<Segment> left = segments.stream().skip(kept.from).limit(kept.count).toList();
-        segments.stream().filter(segment -> !left.contains(segment)).forEach(this::unshelve);
-        segments.clear();
-        segments.addAll(left);
-        count = left.stream().mapToLong(segment -> segment.size).sum();
+    /** Takes a segment of an unfinished round, so that it can leave the heap. */
+    void stage(IdSegment segment) {
+        segment.staged = true;
+        staged.add(segment);
+        shelf.add(segment);
+        shelf.store(segment);
+    }
+
+    /** Undoes {@link #stage}. */
+    List<ByteBuffer> takeStaged() {
+        List<ByteBuffer> all =
+                staged.stream().map(each -> CopyItem.encode(shelf.readable(each)::write)).toList();
+        dropStaged();
+        return all;
+    }
+
+    void dropStaged() {
+        staged.forEach(shelf::remove);
+        staged.clear();
+    }
+
+    /** Ends a round. The kept segments are followed by the staged ones, and then by the rest. */
+    void endRound(Kept kept, List<IdSegment> rest) {
+        for (int i = 0; i < kept.from && !isEmpty(); i++) {
+            shelf.remove(segments.removeFirst());
+        }
+        while (segments.size() > kept.count) {
+            shelf.remove(segments.removeLast());
+        }
+        staged.forEach(segment -> segment.staged = false);
+        segments.addAll(staged);
+        staged.clear();
+        rest.forEach(this::append);
+        if (!isEmpty()) {
+            shelf.fetch(segments.getLast());
+        }
         evictedMs = kept.evictedMs;
     }
 }

@@ -24,6 +24,12 @@ class ManyWaitingTest {
     private static final int FEW = Integer.getInteger("hadron.waiting.instances", 20_000);
     private static final int MANY = Integer.getInteger("hadron.waiting.instances", 400_000);
     private static final int SAMPLE = 100;
+    private static final String IDLE =
+            """
+            {kind: Stream, metadata: {name: idle}, spec: {partitions: 15, replicas: 1}}
+            ---
+            {kind: Pipeline, metadata: {name: idle}, spec: {input: idle, triggers: [x], stages: [{name: a}]}}
+            """;
 
     @TempDir Path folder;
     private RealCluster home;
@@ -44,7 +50,12 @@ class ManyWaitingTest {
     }
 
     private static RealNode add(RealCluster cluster) {
-        return cluster.add().jvm("-Xmx128m");
+        return add(cluster, "-Xmx128m");
+    }
+
+    /** Without the launcher's limit, the JVM has less direct memory than the node counts on. */
+    private static RealNode add(RealCluster cluster, String heap) {
+        return cluster.add().jvm(heap).jvm("-XX:MaxDirectMemorySize=704m");
     }
 
     /** Waits until a new node has got the state, and is a full member of all its groups. */
@@ -157,6 +168,69 @@ class ManyWaitingTest {
             shop.say("node drain 3");
             goOn(shop, MANY, 2);
         }
+    }
+
+    /** Beside an idle pipeline, the heap has room for 58,000 ids. */
+    @Test
+    @Tag("campaign")
+    void endedOrdersStayKnownBehindMoreIdsThanTheHeapHolds() throws Exception {
+        int ids = Integer.getInteger("hadron.waiting.ids", 200_000);
+        RealNode first = add(home).start();
+        add(other).start();
+        Path backup = folder.resolve("backup");
+        try (WaitingOrders shop = new WaitingOrders(home, "shop");
+                WaitingOrders copy = new WaitingOrders(other, "shop")) {
+            shop.apply(IDLE);
+            copy.apply(IDLE);
+            shop.define("7d");
+            assertThat(startFirstOrders(shop)).isEqualTo(SAMPLE);
+            shop.approve(IntStream.range(0, SAMPLE));
+            shop.publish(
+                    IntStream.range(0, ids)
+                            .mapToObj(id -> WaitingOrders.event("created", SAMPLE).id("e" + id)));
+            shop.until(now -> now.duplicates() == ids - 1);
+            first.kill();
+            first.start();
+            assertThat(startFirstOrders(shop)).as("after a kill").isZero();
+
+            shop.say("backup run " + backup);
+            copy.apply("{kind: Link, metadata: {name: home}, spec: {url: '" + first.url() + "'}}");
+            copy.say("link mirror home shop/* --pipelines");
+            copy.until(now -> now.open() == 1);
+            copy.say("link promote home --accept-loss --yes");
+            assertThat(startFirstOrders(copy)).as("after a promotion").isZero();
+            copy.say("delete Pipeline/shop/fulfil Stream/shop/orders --allow-data-loss");
+            copy.say("backup restore " + backup + " --stream shop/orders");
+            assertThat(startFirstOrders(copy)).as("after a restore").isZero();
+
+            RealNode second = add(home).start();
+            RealNode third = add(home, "-Xmx256m").start();
+            home.awaitVoters(3);
+            shop.apply(
+                    "{kind: Stream, metadata: {namespace: shop, name: orders}, spec: {partitions: 1, replicas: 3}}");
+            awaitCopies(second);
+            awaitCopies(third);
+            shop.say("wait cluster --for whole --timeout 10m");
+            assertThat(second.log()).contains("was copied from another node");
+        }
+        first.kill();
+        try (WaitingOrders shop = new WaitingOrders(home, "shop")) {
+            assertThat(startFirstOrders(shop)).as("on a new node").isZero();
+        }
+    }
+
+    /** Publishes the same triggers each time, and returns how many instances they start. */
+    private static long startFirstOrders(WaitingOrders shop) {
+        var before = shop.figures();
+        long read = before.started() + before.duplicates() + SAMPLE;
+        shop.publish(
+                IntStream.range(0, SAMPLE)
+                        .mapToObj(order ->
+                                WaitingOrders.event("created", order)
+                                        .source("till")
+                                        .id("o" + order)));
+        return shop.until(now -> now.started() + now.duplicates() == read).started()
+                - before.started();
     }
 
     @Test

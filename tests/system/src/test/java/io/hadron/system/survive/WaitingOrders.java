@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The user of a workflow whose orders wait for an approval, and are then shipped. */
 final class WaitingOrders implements AutoCloseable {
@@ -77,13 +78,18 @@ final class WaitingOrders implements AutoCloseable {
     }
 
     void publish(String type, IntStream orders) {
+        publish(orders.mapToObj(order -> event(type, order)));
+    }
+
+    static Event event(String type, int order) {
+        return Event.ofType(type, Integer.toString(order)).key("order-" + order);
+    }
+
+    void publish(Stream<Event> events) {
         List<HadronException> failures = new CopyOnWriteArrayList<>();
         ReceiptCallback callback = ReceiptCallback.of("", _ -> {}, failures::add);
         try (Publisher publisher = client.publisher(team + "/orders")) {
-            orders.forEach(order ->
-                    publisher.publish(
-                            Event.ofType(type, Integer.toString(order)).key("order-" + order),
-                            callback));
+            events.forEach(event -> publisher.publish(event, callback));
             publisher.flush();
         }
         assertThat(failures).isEmpty();
