@@ -1,6 +1,5 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.PipelineInput;
@@ -40,8 +39,7 @@ final class IdHorizon {
             return Long.MAX_VALUE;
         }
         long part = writer.partition.heap().pipelinePart(HEAP_SHARE);
-        boolean usesRows = writer.metadata().featureLevel() >= FeatureLevel.JOURNAL;
-        if (usesRows && ids.openBytes() > Math.max(LEAST_CLOSED_BYTES, part / 2)) {
+        if (view.usesRows() && ids.openBytes() > Math.max(LEAST_CLOSED_BYTES, part / 2)) {
             writer.step(new PipelineInput.CloseIds(id));
         }
         while (!ids.isEmpty()) {
@@ -52,7 +50,7 @@ final class IdHorizon {
                 end = writer.partition.log().committedEnd();
             }
             boolean over = due && view.head() >= end;
-            if (!over && (usesRows || ids.heapBytes() <= part)) {
+            if (!over && (view.usesRows() || ids.heapBytes() <= part)) {
                 return due ? Long.MAX_VALUE : expiresMs;
             }
             writer.step(new PipelineInput.ForgetIds(id, !over));
