@@ -45,13 +45,14 @@ record RowLimits(ObjectId id, PipelineWriter writer) {
 
     /** Returns why no further instance may start, with the remedy; or null. */
     @Nullable String lackOfDisk(PipelineView view) {
-        if (view.rows() == 0) {
+        if (view.rows() == 0 && !view.triggerIds().exceedHeap()) {
             return null;
         }
         if (writer.shard.store().health().space() == SpaceState.FULL) {
             return "the disk of node "
                     + writer.log.node()
-                    + " is full. Free space, or cancel instances";
+                    + " is full. Free space"
+                    + (view.rows() == 0 ? "" : ", or cancel instances");
         }
         SchemaObject.NamespaceInfo namespace =
                 writer.metadata().namespace(writer.partition.place().name().namespace());

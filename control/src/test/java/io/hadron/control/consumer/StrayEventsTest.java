@@ -108,6 +108,23 @@ class StrayEventsTest {
         }
     }
 
+    @Test
+    void idsDoNotGrowOnAFullDisk() throws InterruptedException {
+        try (var input = new ThreePartitions("history: 0, " + SPEC, 32 << 20)) {
+            overfill(input);
+            input.produce(HOME, "ok", 0, 1);
+            input.settle();
+            input.pause(HOME, true);
+            input.produce(HOME, "order", 6_000, 6_010);
+            input.fillDisk(HOME, true);
+            input.pause(HOME, false);
+            input.until(() -> input.figures(HOME).getProblem().endsWith("is full. Free space"));
+            assertThat(input.figures(HOME).getAwaiting()).isZero();
+            input.fillDisk(HOME, false);
+            input.until(() -> input.figures(HOME).getAwaiting() == 10);
+        }
+    }
+
     private static List<String> strays(ThreePartitions input, int index) {
         return input.figures(index).getStraysList().stream()
                 .map(stray ->

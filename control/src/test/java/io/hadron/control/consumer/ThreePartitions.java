@@ -11,6 +11,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.Compression;
@@ -20,6 +21,8 @@ import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.TransactionMessage;
+import io.hadron.storage.SpaceState;
+import io.hadron.storage.StoreOp;
 import io.hadron.storage.memory.MemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -159,6 +162,24 @@ final class ThreePartitions implements TransactionPost, AutoCloseable {
     /** Lets further pipelines take their parts of a node's heap, until it ends. */
     void shareHeap(int index, int pipelines) {
         up.get(index).reader.heap().addPipelines(pipelines);
+    }
+
+    void pause(int index, boolean paused) {
+        PartitionBench bench = up.get(index);
+        var input = new PipelineInput.SetPaused(schema.pipelines().iterator().next().id(), paused);
+        bench.on(() -> {
+            bench.consumers.pipelines().machine().step(input, bench.clock.millis());
+            bench.consumers.pipelines().queueFlush();
+        });
+    }
+
+    void fillDisk(int index, boolean full) {
+        PartitionBench bench = up.get(index);
+        bench.on(() -> {
+            disks.get(index).limitCapacity(full ? 128 << 20 : Long.MAX_VALUE);
+            bench.shard.write(new StoreOp.DeleteState(9, new byte[1])); // the store then looks
+        });
+        bench.until(() -> bench.store.health().space() == (full ? SpaceState.FULL : SpaceState.OK));
     }
 
     /** Sets the clock of a node this far ahead. */

@@ -23,9 +23,6 @@ final class IdShelf {
     /** The heap for an id on its way into the index. */
     private static final long MOVED_BYTES = 160;
 
-    /** The disk for an id that has left the heap, with an expired one in a table that is in use. */
-    private static final long DISK_BYTES = 64;
-
     /** The heap that lists a segment with a row. */
     private static final long ENTRY_BYTES = 64;
 
@@ -122,8 +119,8 @@ final class IdShelf {
         return ID_BYTES * residentIds + ENTRY_BYTES * closed.count();
     }
 
-    long diskBytes() {
-        return DISK_BYTES * indexedIds;
+    boolean hasIndex() {
+        return !index.isEmpty();
     }
 
     boolean hasRows() {
@@ -131,7 +128,7 @@ final class IdShelf {
     }
 
     boolean mayRead(@Nullable IdSegment open) {
-        return !index.isEmpty() || excess(open) > 0;
+        return hasIndex() || excess(open) > 0;
     }
 
     /** Returns how many ids belong in the index, and are not there. The open segment stays out. */

@@ -111,9 +111,9 @@ public final class TriggerIds {
         return isEmpty() ? 0 : IdShelf.ID_BYTES * segments.getLast().size;
     }
 
-    /** Estimates the disk for the ids that exceed their part of the heap. */
-    public long diskBytes() {
-        return shelf.diskBytes();
+    /** Tells whether ids have begun to leave the heap, so that further ones take disk. */
+    public boolean exceedHeap() {
+        return shelf.hasIndex();
     }
 
     void write(ByteWriter out) {
