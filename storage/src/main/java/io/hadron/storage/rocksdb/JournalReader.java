@@ -30,6 +30,45 @@ final class JournalReader implements AutoCloseable {
                 read(at.file(), at.offset(), JournalFrame.HEADER_BYTES), 0, at.salt());
     }
 
+    /** Returns the header at the start of a file, whichever salt and file it names, or null. */
+    @Nullable JournalFrame first(long number) throws IOException {
+        return withAnySalt(read(number, 0, JournalFrame.HEADER_BYTES), 0);
+    }
+
+    private static @Nullable JournalFrame withAnySalt(ByteBuffer bytes, int index) {
+        if (bytes.limit() - index < JournalFrame.HEADER_BYTES) {
+            return null;
+        }
+        JournalFrame frame = JournalFrame.read(bytes, index, bytes.getLong(index));
+        // A file of format 2 begins with a user's batch, whose magic byte fails this comparison.
+        return frame != null && frame.synced() < frame.commit() ? frame : null;
+    }
+
+    /** Returns fewer bytes at the end of the file. */
+    ByteBuffer copy(JournalPosition at, int bytes) throws IOException {
+        return ByteBuffer.allocate(bytes).put(read(at.file(), at.offset(), bytes)).flip();
+    }
+
+    /** Whether the rest of a file has other bytes than zeros, and no header of an earlier use. */
+    boolean hasRemains(JournalPosition after) throws IOException {
+        boolean remains = false;
+        for (long at = after.offset(); ; at += WINDOW_BYTES) {
+            ByteBuffer bytes = read(after.file(), at, WINDOW_BYTES);
+            for (int i = 0; i < bytes.limit() && !remains; i++) {
+                remains = bytes.get(i) != 0;
+            }
+            for (int i = 0; i < bytes.limit() && remains; i += JournalFrame.HEADER_BYTES) {
+                JournalFrame frame = withAnySalt(bytes, i);
+                if (frame != null && frame.at().file() < after.file()) {
+                    return false;
+                }
+            }
+            if (bytes.limit() < WINDOW_BYTES) {
+                return remains;
+            }
+        }
+    }
+
     /** A frame with its changes, which are valid until the next call of the reader. */
     record Commit(JournalFrame frame, ByteBuffer changes) {}
 

@@ -42,7 +42,13 @@ record JournalRecovery(
                                 engine.db().getLiveFiles(false).files, files.database());
                         JournalPosition from = JournalPosition.read(engine);
                         ChangedLogs changed = new ChangedLogs();
-                        JournalTail tail = JournalTail.find(files.payloads(), from, stop, changed);
+                        JournalTail tail =
+                                JournalTail.find(
+                                        files.payloads(),
+                                        from,
+                                        stop,
+                                        payloads.fileBytes(),
+                                        changed);
                         changed.checkBorders(engine);
                         return new JournalRecovery(
                                 files.payloads(),

@@ -16,9 +16,11 @@ record JournalTail(JournalPosition end, @Nullable Path torn) {
     /**
      * Follows the journal from a position. Changes nothing.
      *
+     * @param fullBytes the size from which a file is finished
      * @throws RocksDBException if the journal itself shows that a synced commit is lost
      */
-    static JournalTail find(Path dir, JournalPosition from, PastStop stop, Changes.Visitor visitor)
+    static JournalTail find(
+            Path dir, JournalPosition from, PastStop stop, long fullBytes, Changes.Visitor visitor)
             throws IOException, RocksDBException {
         try (JournalReader reader = new JournalReader(dir)) {
             JournalPosition end = from;
@@ -44,22 +46,47 @@ record JournalTail(JournalPosition end, @Nullable Path torn) {
                 return new JournalTail(last.at(), PayloadFile.path(dir, last.at().file()));
             }
             long size = Files.size(file);
-            if (size <= end.offset() - DirectAccess.BLOCK && stop.mode() == SyncMode.ALWAYS) {
+            boolean always = stop.mode() == SyncMode.ALWAYS;
+            if (always && size <= end.offset() - DirectAccess.BLOCK) {
                 throw new RocksDBException("the journal file " + file + " was cut");
             }
-            boolean killed =
-                    later != null
-                            ? later.at().equals(end) && isUnfinished(later, size)
-                            // In the weaker modes, files grow only by frames.
-                            : stop.mode() == SyncMode.ALWAYS || size == end.offset();
+            String damage = always ? new TailDamage(reader, end).find(last != null) : null;
+            if (damage != null) {
+                throw damaged(dir, end, damage);
+            }
+            boolean killed;
+            if (later != null) {
+                killed = later.at().equals(end) && isUnfinished(later, size);
+            } else if (always) {
+                // A full file may be a reused one, with any bytes after the last frame.
+                killed = size >= end.offset() && (size >= fullBytes || !reader.hasRemains(end));
+            } else {
+                killed = size == end.offset(); // in these modes, files grow only by frames
+            }
             return new JournalTail(end, killed ? null : file);
         }
     }
 
-    /** A kill can come between two writes of a large frame, or within a write that appends. */
+    /**
+     * A kill can come between two writes of a large frame, or between two pages of a write that
+     * appends.
+     */
     private static boolean isUnfinished(JournalFrame frame, long fileBytes) {
-        return fileBytes < frame.end()
-                || (frame.padded() && frame.bytes() > OutputFile.WRITE_BYTES);
+        if (fileBytes >= frame.end()) {
+            return frame.padded() && frame.bytes() > OutputFile.WRITE_BYTES;
+        }
+        return fileBytes % TailDamage.SECTOR == 0
+                || (fileBytes - frame.at().offset()) % OutputFile.WRITE_BYTES == 0;
+    }
+
+    private static RocksDBException damaged(Path dir, JournalPosition at, String how) {
+        return new RocksDBException(
+                "the journal is damaged at byte "
+                        + at.offset()
+                        + " of "
+                        + PayloadFile.path(dir, at.file())
+                        + ": "
+                        + how);
     }
 
     /** Finds the last header after the whole commits, or null. */
@@ -74,12 +101,10 @@ record JournalTail(JournalPosition end, @Nullable Path torn) {
                 continue;
             }
             if (frame.synced() > end.commit() || number != end.file()) {
-                throw new RocksDBException(
-                        "the journal is damaged at byte "
-                                + end.offset()
-                                + " of "
-                                + PayloadFile.path(dir, end.file())
-                                + ": commit "
+                throw damaged(
+                        dir,
+                        end,
+                        "commit "
                                 + (end.commit() + 1)
                                 + " is missing there, but commit "
                                 + frame.commit()

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.fixtures.time.Patience;
 import io.hadron.storage.Store;
+import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
+import io.hadron.storage.SyncMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDB;
@@ -26,6 +30,7 @@ class JournalDamageTest {
     private static final int IN_CHANGES = 5_150;
 
     @TempDir Path dir;
+    private SyncMode mode = SyncMode.ALWAYS;
 
     private interface Step {
         void on(RocksStore store) throws Exception;
@@ -33,6 +38,7 @@ class JournalDamageTest {
 
     private Fixture killed(int commits, Step last) throws Exception {
         Fixture fixture = new Fixture(dir.resolve("data"));
+        fixture.config = fixture.config.withSync(mode);
         fixture.payloads = Fixture.pointing((IN_FILE - 1L) * FRAME + 1);
         try (RocksStore store = fixture.create()) {
             byte[] witness = Files.readAllBytes(fixture.config.dir().resolve("witness"));
@@ -64,11 +70,92 @@ class JournalDamageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, IN_BATCH, IN_CHANGES})
+    @ValueSource(ints = {IN_BATCH, IN_CHANGES})
     void aBadLastFrameIsATear(int at) throws Exception {
         Fixture killed = killed(5, _ -> {});
         flip(killed.liveLog(), 4L * FRAME + at);
         opensWith(killed, 4, 0);
+    }
+
+    private static void isRefused(Fixture killed, String why) {
+        assertThat(killed.reopen())
+                .isInstanceOfSatisfying(
+                        StoreOpening.Damaged.class,
+                        damaged -> assertThat(damaged.reason()).contains(why));
+    }
+
+    /** A killed store whose second and last commit is a state. */
+    private Fixture killedAfterState(byte[] value) throws Exception {
+        return killed(
+                1,
+                store ->
+                        new Fixture(dir).write(store, new StoreOp.PutState(1, new byte[1], value)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 0", "2000, 45", "2000, 63", "100, 64", "100, 150"})
+    void aFlippedBitInTheLastHeaderOrInAFrameOfOneSectorIsDamage(int size, int at)
+            throws Exception {
+        Fixture killed = killedAfterState(new byte[size]);
+        flip(killed.liveLog(), FRAME + at);
+        isRefused(killed, "flipped bit");
+    }
+
+    @Test
+    void aLostSectorThatDiffersInOneBitIsATear() throws Exception {
+        byte[] value = new byte[2_000];
+        value[600] = 1;
+        Fixture killed = killedAfterState(value);
+        fillSector(killed.liveLog(), FRAME + TailDamage.SECTOR, 0);
+        opensWith(killed, 1, 0);
+        assertThat(killed.config.dir().resolve("set-aside")).exists();
+    }
+
+    private static void fillSector(Path file, int at, int value) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        Arrays.fill(bytes, at, at + TailDamage.SECTOR, (byte) value);
+        Files.write(file, bytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7})
+    void aLastFrameWithoutItsHeaderIsSetAside(int value) throws Exception {
+        Fixture killed = killed(5, _ -> {});
+        fillSector(killed.liveLog(), 4 * FRAME, value);
+        opensWith(killed, 4, 0);
+        assertThat(killed.config.dir().resolve("set-aside")).exists();
+    }
+
+    @Test
+    void anEarlierFrameInThePlaceOfTheLastOneIsDamage() throws Exception {
+        Fixture killed = killed(5, _ -> {});
+        byte[] bytes = Files.readAllBytes(killed.liveLog());
+        System.arraycopy(bytes, FRAME, bytes, 4 * FRAME, TailDamage.SECTOR);
+        Files.write(killed.liveLog(), bytes);
+        isRefused(killed, "belongs at byte " + FRAME);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFileOfAnotherStoreIsDamage(boolean flushed) throws Exception {
+        Fixture killed = killed(2, flushed ? RocksStore::checkpoint : _ -> {});
+        Fixture other = new Fixture(dir.resolve("other"));
+        try (Store store = other.create()) {
+            other.append(store, 1, 5, 5_000);
+            Files.write(killed.liveLog(), Files.readAllBytes(other.liveLog()));
+        }
+        isRefused(killed, "its own frames");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8192, 1", "8200, 2"})
+    void aCutThatNoKillLeavesRaisesTheIncarnation(int length, int incarnation) throws Exception {
+        mode = SyncMode.OS;
+        Fixture killed = killed(5, _ -> {});
+        Files.write(killed.liveLog(), Arrays.copyOf(Files.readAllBytes(killed.liveLog()), length));
+        try (Store store = Fixture.store(killed.reopen())) {
+            assertThat(store.identity().incarnation()).isEqualTo(incarnation);
+        }
     }
 
     /** The checksum of a batch does not cover the leader's term, at byte 12. */
