@@ -31,6 +31,9 @@ enum Damage {
      */
     record Target(String file, int at, int length, byte[] before) {}
 
+    /** The damage in one image. */
+    record Done(Damage kind, String file, int at, String details) {}
+
     /** Whether it can take the last commits as a whole, and leave no trace of them. */
     boolean takesTail() {
         return switch (this) {
@@ -46,7 +49,7 @@ enum Damage {
     }
 
     /** Damages an image, and says how. Returns null if that has changed nothing. */
-    @Nullable String apply(Disk image, Target target, Disk foreign, Random random) {
+    @Nullable Done apply(Disk image, Target target, Disk foreign, Random random) {
         Map<String, ByteBuffer> files = image.files();
         String name = target.file();
         // Headers come first, and matter most.
@@ -105,7 +108,7 @@ enum Damage {
         }
         return image.files().equals(files)
                 ? null
-                : "%s %s at %d (unit %d) %s".formatted(this, name, at, unit, other);
+                : new Done(this, name, at, "unit " + unit + " " + other);
     }
 
     /** A name that differs at most in its numbers. */

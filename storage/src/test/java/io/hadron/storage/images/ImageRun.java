@@ -158,11 +158,12 @@ public final class ImageRun {
         // The operator may have changed the settings.
         SyncMode mode = any(SyncMode.values());
         var imaged = new ImagedStore(root.resolveSibling("image"), mode, false, random);
-        Damage damage = null;
-        String how = fault == PlantedFault.NONE && random.nextInt(5) < 2 ? null : "undamaged";
-        while (how == null) {
-            damage = any(Damage.values());
-            how = damage.apply(crash.disk(), replay.target(crash.disk()), foreign, random);
+        Damage.Done damage = null;
+        boolean damages = fault == PlantedFault.NONE && random.nextInt(5) < 2;
+        while (damages && damage == null) {
+            damage =
+                    any(Damage.values())
+                            .apply(crash.disk(), replay.target(crash.disk()), foreign, random);
         }
         crash.disk().writeTo(imaged.dir());
         try {
@@ -174,11 +175,11 @@ public final class ImageRun {
                 }
 
             } else {
-                tally.count(damage);
+                tally.count(damage.kind());
                 judge.damaged(imaged, crash.boot(), crash.promise(), crash.disk(), damage);
             }
         } catch (RuntimeException | AssertionError e) {
-            fail(crash, crash.disk(), how, e);
+            fail(crash, crash.disk(), damage == null ? "undamaged" : damage.toString(), e);
         }
     }
 

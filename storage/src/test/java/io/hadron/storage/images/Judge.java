@@ -2,6 +2,7 @@ package io.hadron.storage.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreClosedException;
@@ -9,14 +10,15 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.rocksdb.ImagedStore;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Opens images, and holds them against the promise. */
 record Judge(Tally tally) {
-    /**
-     * Damage to the last commits that looks like a power cut. Only the other replicas can find it.
-     */
+    /** Damage to the last commits that looks like a crash: see {@link LostEnd}. */
     static final String UNWITNESSED = "DAMAGE_TAKES_UNWITNESSED_END";
 
     /** After a power cut or a kill, a store must open, and be whole. */
@@ -32,8 +34,9 @@ record Judge(Tally tally) {
     }
 
     /** A damaged store may also be refused, or report the damage to those who read it. */
-    void damaged(ImagedStore imaged, String boot, Promise promise, Disk image, Damage damage)
+    void damaged(ImagedStore imaged, String boot, Promise promise, Disk image, Damage.Done damage)
             throws IOException {
+        List<JournalFrame> frames = JournalFrame.all(imaged.dir());
         StoreOpening opening = imaged.open(boot, false, StoreObserver.NONE);
         if (!(opening instanceof StoreOpening.Opened opened)) {
             assertThat(opening)
@@ -49,10 +52,21 @@ record Judge(Tally tally) {
             List<ReadOutcome.Corrupt> told = new ArrayList<>();
             Contents read = Contents.read(store, told);
             int writes = promise.prefix(read, !told.isEmpty());
-            int least = Math.max(promise.witnessed, damage.takesTail() ? 0 : promise.followed);
+            int least =
+                    Math.max(promise.witnessed, damage.kind().takesTail() ? 0 : promise.followed);
             assertThat(writes)
                     .as("damage has taken writes unnoticed")
                     .isGreaterThanOrEqualTo(least);
+            if (writes < promise.owed()) {
+                var lost = new LostEnd(promise, damage, frames, imaged.hasJournal());
+                LostEnd.Sign sign = sign(store, promise, image, imaged.dir());
+                lost.check(sign);
+                tally.count(lost.name(sign));
+            } else if (writes < promise.acknowledged) {
+                assertThat(store.identity().incarnation())
+                        .as("a loss without a new incarnation")
+                        .isGreaterThan(promise.incarnation);
+            }
             tally.count(
                     writes < promise.owed()
                             ? UNWITNESSED
@@ -60,6 +74,19 @@ record Judge(Tally tally) {
         } catch (StoreClosedException _) {
             // A damaged table ends the node.
             tally.count(Goal.DAMAGE_TOLD_TO_READER);
+        }
+    }
+
+    private static LostEnd.Sign sign(Store store, Promise promise, Disk image, Path dir)
+            throws IOException {
+        if (store.identity().incarnation() > promise.incarnation) {
+            return LostEnd.Sign.NEW_INCARNATION;
+        }
+        Path aside = dir.resolve("set-aside");
+        try (Stream<Path> kept = Files.exists(aside) ? Files.list(aside) : Stream.empty()) {
+            return kept.anyMatch(folder -> image.inode(dir.relativize(folder).toString()) == null)
+                    ? LostEnd.Sign.SET_ASIDE
+                    : LostEnd.Sign.NONE;
         }
     }
 }

@@ -46,6 +46,28 @@ class JudgeTest {
         return imaged;
     }
 
+    private static Damage.Done done(Damage kind) {
+        return new Damage.Done(kind, "payloads/0000000000000001.payload", 0, "");
+    }
+
+    @Test
+    void aLostEndMustLookLikeACrash() {
+        ImagedStore imaged = holding(FIRST, STATE);
+        promise.acknowledged = 3;
+        assertThatThrownBy(() ->
+                        judge.damaged(
+                                imaged, "boot", promise, new Disk(), done(Damage.FLIPPED_BIT)))
+                .hasMessageContaining("no tear explains");
+
+        Promise weaker = new Promise(promise.history, 1, SyncMode.OS);
+        weaker.submitted = 3;
+        weaker.acknowledged = 3;
+        assertThatThrownBy(() ->
+                        judge.damaged(
+                                imaged, "boot", weaker, new Disk(), done(Damage.ZEROED_SECTOR)))
+                .hasMessageContaining("no kill explains");
+    }
+
     @Test
     void aHoleIsNoPrefix() {
         assertThatThrownBy(() -> judge.undamaged(holding(FIRST, SECOND), "boot", promise))
@@ -74,7 +96,8 @@ class JudgeTest {
                 .hasMessageContaining("without a new incarnation");
         promise.followed = 3;
         assertThatThrownBy(() ->
-                        judge.damaged(imaged, "boot", promise, new Disk(), Damage.FLIPPED_BIT))
+                        judge.damaged(
+                                imaged, "boot", promise, new Disk(), done(Damage.FLIPPED_BIT)))
                 .hasMessageContaining("unnoticed");
     }
 
@@ -85,7 +108,8 @@ class JudgeTest {
         assertThatThrownBy(() -> judge.undamaged(imaged, "boot", promise))
                 .hasMessageContaining("an undamaged store");
         assertThatThrownBy(() ->
-                        judge.damaged(imaged, "boot", promise, new Disk(), Damage.MISSING_FILE))
+                        judge.damaged(
+                                imaged, "boot", promise, new Disk(), done(Damage.MISSING_FILE)))
                 .hasMessageContaining("files changed");
     }
 }
