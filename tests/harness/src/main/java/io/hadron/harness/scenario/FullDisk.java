@@ -90,7 +90,8 @@ final class FullDisk {
 
     private void upToTheMark() throws Exception {
         int partition = led();
-        disk.fill(80);
+        // Well below the mark: a store that is short of space frees files of its journal.
+        disk.fill(64);
         boolean seen = Stage.await(FILLS_WITHIN, () -> node.log().contains("the disk is full"));
         trial.expect(seen, "the fault had no effect: no disk is full");
         told(partition);
