@@ -1,15 +1,20 @@
 package io.hadron.harness.scenario;
 
+import static io.hadron.harness.workload.WorkloadSpec.STREAM;
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
+import io.hadron.client.admin.NodeMode;
 import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.disk.Rot;
 import io.hadron.launch.FileTrees;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * F23, F25 and F32: a follower returns with a log that is damaged, shortened or missing. The node
@@ -25,6 +30,10 @@ final class DamagedLogs {
     private static final int MOST_TAIL_COMMITS = 64;
 
     private static final int TEAR_ATTEMPTS = 4;
+
+    private static final int KILL_ATTEMPTS = 20;
+
+    private static final Duration DRAINED_WITHIN = Duration.ofSeconds(30);
 
     private DamagedLogs() {}
 
@@ -62,9 +71,9 @@ final class DamagedLogs {
     static void flipped(Trial trial) throws Exception {
         Stage stage = trial.stage(ClusterOptions.direct(3), USUAL);
         for (int round = 0; round < trial.rounds(); round++) {
-            Node node = deadFollower(stage);
+            Node node = stage.another(stage.leader());
             double at = 0.1 + 0.8 * trial.random().nextDouble();
-            List<JournalFrame> frames = journal(node);
+            List<JournalFrame> frames = killBeforeFlush(stage, node);
             JournalFrame frame = frames.get((int) (at * frames.size()));
             // A bit of the padding harms nothing, and F24 has those of large batches.
             Rot.flipByte(
@@ -81,17 +90,17 @@ final class DamagedLogs {
     static void cut(Trial trial) throws Exception {
         Stage stage = trial.stage(ClusterOptions.direct(3), USUAL);
         for (int round = 0; round < trial.rounds(); round++) {
-            Node node = deadFollower(stage);
-            List<JournalFrame> frames = journal(node);
-            JournalFrame middle = frames.get(frames.size() / 2);
+            Node node = stage.another(stage.leader());
             switch (round % 3) {
                 case 0 -> {
-                    cutAt(middle);
+                    List<JournalFrame> frames = killBeforeFlush(stage, node);
+                    cutAt(frames.get(frames.size() / 2));
                     refuses(trial, stage, node, "up to change");
                 }
                 case 1 -> {
-                    FileTrees.delete(middle.file());
-                    refuses(trial, stage, node, middle.file().getFileName() + " is missing");
+                    Path file = killBeforeFlush(stage, node).getLast().file();
+                    FileTrees.delete(file);
+                    refuses(trial, stage, node, file.getFileName() + " is missing");
                 }
                 default -> lacksItsLastMoment(trial, stage, node);
             }
@@ -100,39 +109,75 @@ final class DamagedLogs {
     }
 
     /**
-     * Starts a node whose log lacks its last records. They are usually newer than the witness file,
-     * so only the leaders that received their acknowledgement can notice the loss.
+     * Starts a node whose journal lacks its last commits, with a witness file from before them.
+     * Only the leaders that received their acknowledgement can notice the loss. A leader knows them
+     * only within its term, so the node must lead nothing when it dies.
      *
      * <p>A node that is killed between a write and its acknowledgement loses nothing that a leader
      * knows of. The fault is then repeated with a longer tail.
      */
-    private static void lacksItsLastMoment(Trial trial, Stage stage, Node first) throws Exception {
-        for (int commits = 1; commits <= MOST_TAIL_COMMITS; commits *= 4) {
-            Node node = commits == 1 ? first : deadFollower(stage);
-            List<JournalFrame> frames = journal(node);
+    private static void lacksItsLastMoment(Trial trial, Stage stage, Node node) throws Exception {
+        String id = stage.view().describe(node).id();
+        stage.client().admin().nodeMode(id, NodeMode.DRAINING);
+        trial.expect(
+                Stage.await(DRAINED_WITHIN, () -> stage.view().ledBy(node, STREAM).isEmpty()),
+                node.name() + " does not hand over its partitions");
+        Path witness = node.data().resolve("store/witness");
+        boolean told = false;
+        for (int commits = 1; commits <= MOST_TAIL_COMMITS && !told; commits *= 4) {
+            byte[] earlier = Files.readAllBytes(witness);
+            List<JournalFrame> frames = killBeforeFlush(stage, node);
             cutAt(frames.get(Math.max(0, frames.size() - commits)));
+            Files.write(witness, earlier);
             List<String> before = reportsOfLoss(stage);
-            node.begin();
-            if (!node.awaitReadyOrExit()) {
-                refuses(trial, stage, node, "up to change");
-                return;
-            }
-            boolean told =
-                    Stage.await(
-                            Stage.SHOWS_WITHIN, () -> !before.containsAll(reportsOfLoss(stage)));
+            node.start();
+            stage.awaitServing();
+            stage.awaitWhole();
+            told = Stage.await(Stage.SHOWS_WITHIN, () -> !before.containsAll(reportsOfLoss(stage)));
             trial.note(
                     "%s lacks its last %d commits: %s"
                             .formatted(
                                     node.name(),
                                     commits,
                                     told ? "its leaders report it" : "no leader reports it"));
-            stage.awaitServing();
-            stage.awaitWhole();
-            if (told) {
-                return;
+        }
+        trial.expect(told, "no leader notices that a node lacks records that it has acknowledged");
+        stage.client().admin().nodeMode(id, NodeMode.ACTIVE);
+        stage.awaitServing();
+        stage.awaitWhole();
+    }
+
+    /**
+     * Kills a node, and returns its commits of the last seconds. They are in one file and in no
+     * table: a start does not read the frames before the last flush, so their damage is harmless.
+     */
+    private static List<JournalFrame> killBeforeFlush(Stage stage, Node node) throws Exception {
+        for (int attempt = 0; attempt < KILL_ATTEMPTS; attempt++) {
+            List<Object> files = filesOfReplay(node);
+            long known = journal(node).stream().mapToLong(JournalFrame::commit).max().orElse(0);
+            stage.awaitTraffic(500);
+            Thread.sleep(WITNESSED_MS);
+            stage.awaitTraffic(500);
+            if (files.equals(filesOfReplay(node))) {
+                node.kill();
+                stage.awaitTraffic(200);
+                if (files.equals(filesOfReplay(node))) {
+                    return journal(node).stream().filter(frame -> frame.commit() > known).toList();
+                }
+                node.start();
+                stage.awaitWhole();
             }
         }
-        trial.problem("no leader notices that a node lacks records that it has acknowledged");
+        throw new IllegalStateException(node.name() + " flushes too often for this scenario");
+    }
+
+    /** Changes with each flush, and with each new file of the journal. */
+    private static List<Object> filesOfReplay(Node node) throws IOException {
+        Path database = node.data().resolve("store/db");
+        Path manifest = database.resolve(Files.readString(database.resolve("CURRENT")).strip());
+        try (Stream<Path> files = Files.list(node.data().resolve("store/payloads"))) {
+            return List.of(manifest.toFile().length(), files.max(Path::compareTo));
+        }
     }
 
     private static List<String> reportsOfLoss(Stage stage) {
