@@ -13,9 +13,9 @@ record LogRecovery(
         implements Recovery {
     static LogRecovery rehearse(StoreFiles files, PayloadPolicy payloads, PastStop stop)
             throws IOException, RocksDBException {
-        ManifestStart start = new ManifestStart();
-        ManifestTear manifest = ManifestTear.find(files.database(), start);
-        start.requireWhole(files.database());
+        ManifestEntries entries = new ManifestEntries();
+        ManifestTear manifest = ManifestTear.find(files.database(), entries);
+        entries.requireWhole(files.database());
         try (CutDatabase cut = new CutDatabase(files)) {
             StoreFiles seen = files;
             if (manifest != null) {

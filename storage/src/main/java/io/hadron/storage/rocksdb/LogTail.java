@@ -43,6 +43,7 @@ final class LogTail {
     /** Whether the last batch is unfinished. */
     private boolean inBatch;
 
+    private long oldest = -1;
     private long whole = -1;
     private boolean torn;
     private boolean continued;
@@ -118,6 +119,11 @@ final class LogTail {
     private static long number(Path log) {
         String name = log.getFileName().toString();
         return Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
+    }
+
+    /** The first change of the first batch; -1 = none. */
+    long first() {
+        return oldest;
     }
 
     /** The last change before the tear, or the last change of an undamaged log; -1 = none. */
@@ -302,6 +308,9 @@ final class LogTail {
     }
 
     private void begin(long first, int count) {
+        if (oldest < 0) {
+            oldest = first;
+        }
         // Only a recovery writes an empty batch.
         if (torn && (count == 0 || first <= whole + 1)) {
             // The engine removed the torn part at an earlier start, and continued in a new file.

@@ -37,15 +37,14 @@ record ManifestTear(Path file, long position) {
     /** Also passes on the first bytes of each whole entry. */
     static @Nullable ManifestTear find(Path database, Consumer<ByteBuffer> entries)
             throws IOException {
-        Path current = database.resolve("CURRENT");
-        String name = Files.exists(current) ? Files.readString(current, ISO_8859_1).strip() : "";
+        String name = currentName(database);
         if (!name.matches("MANIFEST-[0-9]+") || Files.notExists(database.resolve(name))) {
             return null;
         }
         Path file = database.resolve(name);
         try (InputStream in = Files.newInputStream(file)) {
             long whole = 0;
-            ByteBuffer head = ByteBuffer.allocate(ManifestStart.HEAD_BYTES);
+            ByteBuffer head = ByteBuffer.allocate(ManifestEntries.HEAD_BYTES);
             for (long start = 0; ; start += LogTail.BLOCK) {
                 ByteBuffer block =
                         ByteBuffer.wrap(in.readNBytes(LogTail.BLOCK))
@@ -86,14 +85,23 @@ record ManifestTear(Path file, long position) {
     }
 
     /** A manifest that has lost a finished flush needs a write-ahead log that is deleted. */
-    void requireLog(long firstNeeded) throws RocksDBException {
-        // Until its first flush, the engine needs the log that it has created just before the
-        // manifest.
-        long ofOpening = Long.parseLong(file.getFileName().toString().replace("MANIFEST-", "")) - 1;
+    void requireLog(long firstNeeded) throws IOException, RocksDBException {
         Path database = Objects.requireNonNull(file.getParent());
-        if (!hasLog(database, firstNeeded) && !hasLog(database, ofOpening)) {
+        if (!hasLog(database, firstNeeded) && !hasLogOfOpening(database)) {
             throw new RocksDBException(file + " is damaged at byte " + position);
         }
+    }
+
+    private static String currentName(Path database) throws IOException {
+        Path current = database.resolve("CURRENT");
+        return Files.exists(current) ? Files.readString(current, ISO_8859_1).strip() : "";
+    }
+
+    /**
+     * Until its first flush, the engine needs the log that it has created just before the manifest.
+     */
+    static boolean hasLogOfOpening(Path database) throws IOException {
+        return hasLog(database, Long.parseLong(currentName(database).replace("MANIFEST-", "")) - 1);
     }
 
     static boolean hasLog(Path database, long number) {
