@@ -67,8 +67,7 @@ final class Journal implements CommitLog {
                 new JournalFrame(
                         position,
                         synced.get(),
-                        always,
-                        last,
+                        (always ? JournalFrame.PADDED : 0) | (last ? JournalFrame.LAST : 0),
                         batches,
                         JournalFrame.Part.of(List.of(encoded)));
         // The database may flush a pointer at any time, so its batch must be on the disk.
@@ -88,13 +87,15 @@ final class Journal implements CommitLog {
 
     private void write(JournalFrame frame, ByteBuffer changes, boolean sync) throws IOException {
         averageFrame += (frame.bytes() - averageFrame) / MEMORY;
+        // A finished file loses the blocks after its last frame.
+        boolean inside = always && !frame.last() && file.bytesAhead() > frame.bytes();
         if (always
                 && !frame.last()
                 && averageFrame <= SMALL_FRAME
                 && file.bytesAhead() < frame.bytes()) {
             file.extend();
         }
-        file.put(frame.header());
+        file.put((inside ? frame.inside() : frame).header());
         for (ByteBuffer batch : payloads.batches()) {
             file.put(batch);
         }

@@ -11,22 +11,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at the position before this frame
  * @param synced the last commit that was on the disk when this frame was written
- * @param padded whether the frame fills whole blocks
- * @param last whether the journal goes on in the next file
  */
-record JournalFrame(
-        JournalPosition at,
-        long synced,
-        boolean padded,
-        boolean last,
-        Part payloads,
-        Part changes) {
+record JournalFrame(JournalPosition at, long synced, int flags, Part payloads, Part changes) {
     /** Also the alignment of frames, so a header never spans two sectors. */
     static final int HEADER_BYTES = 64;
 
+    /** The frame fills whole blocks. */
+    static final int PADDED = 1;
+
+    /** The journal goes on in the next file. */
+    static final int LAST = 2;
+
+    /** The frame's blocks and the block after them were on the disk before it was written. */
+    static final int INSIDE = 4;
+
     private static final int CRC_AT = 60;
-    private static final int PADDED = 1;
-    private static final int LAST = 2;
 
     /** The size and the CRC-32C of a part of the frame. */
     record Part(long bytes, int crc) {
@@ -39,6 +38,23 @@ record JournalFrame(
             }
             return new Part(bytes, (int) crc.getValue());
         }
+    }
+
+    boolean padded() {
+        return (flags & PADDED) != 0;
+    }
+
+    boolean last() {
+        return (flags & LAST) != 0;
+    }
+
+    JournalFrame inside() {
+        return new JournalFrame(at, synced, flags | INSIDE, payloads, changes);
+    }
+
+    /** Returns true if this frame's file was once larger than this. No crash shrinks a file. */
+    boolean provesCut(long fileBytes) {
+        return (flags & INSIDE) != 0 && fileBytes < end() + DirectAccess.BLOCK;
     }
 
     long commit() {
@@ -55,7 +71,7 @@ record JournalFrame(
 
     /** The size of the whole frame. */
     long bytes() {
-        int unit = padded ? DirectAccess.BLOCK : HEADER_BYTES;
+        int unit = padded() ? DirectAccess.BLOCK : HEADER_BYTES;
         return Math.ceilDiv(HEADER_BYTES + payloads.bytes() + changes.bytes(), unit) * unit;
     }
 
@@ -65,14 +81,14 @@ record JournalFrame(
 
     JournalPosition after() {
         return new JournalPosition(
-                at.salt(), commit(), last ? at.file() + 1 : at.file(), last ? 0 : end());
+                at.salt(), commit(), last() ? at.file() + 1 : at.file(), last() ? 0 : end());
     }
 
     ByteBuffer header() {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         header.putLong(at.salt()).putLong(commit()).putLong(synced);
         header.putLong(at.file()).putInt(Math.toIntExact(at.offset()));
-        header.putInt((padded ? PADDED : 0) | (last ? LAST : 0));
+        header.putInt(flags);
         header.putLong(payloads.bytes()).putInt((int) changes.bytes());
         header.putInt(payloads.crc()).putInt(changes.crc());
         return header.putInt(crc(header, 0)).flip();
@@ -91,8 +107,7 @@ record JournalFrame(
                 new JournalPosition(
                         salt, header.getLong(8) - 1, header.getLong(24), header.getInt(32)),
                 header.getLong(16),
-                (flags & PADDED) != 0,
-                (flags & LAST) != 0,
+                flags,
                 new Part(header.getLong(40), header.getInt(52)),
                 new Part(header.getInt(48), header.getInt(56)));
     }

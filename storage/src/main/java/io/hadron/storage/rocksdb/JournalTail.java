@@ -47,7 +47,13 @@ record JournalTail(JournalPosition end, @Nullable Path torn) {
             }
             long size = Files.size(file);
             boolean always = stop.mode() == SyncMode.ALWAYS;
-            if (always && size <= end.offset() - DirectAccess.BLOCK) {
+            boolean shrunk =
+                    (later != null && later.provesCut(size))
+                            || (last != null && last.provesCut(size));
+            // A witness that knows of the loss refuses the store too, and can say how much is
+            // missing.
+            boolean witnessed = end.commit() < stop.before().synced();
+            if ((always && size <= end.offset() - DirectAccess.BLOCK) || (shrunk && !witnessed)) {
                 throw new RocksDBException("the journal file " + file + " was cut");
             }
             String damage = always ? new TailDamage(reader, end).find(last != null) : null;

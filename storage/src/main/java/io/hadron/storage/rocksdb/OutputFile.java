@@ -51,6 +51,9 @@ final class OutputFile implements AutoCloseable {
         plain = FileChannel.open(path, options);
         options.add(StandardOpenOption.DSYNC);
         try {
+            if (reused) {
+                plain.force(false); // frames will vouch for this size
+            }
             syncing = FileChannel.open(path, options);
         } catch (IOException e) {
             plain.close();

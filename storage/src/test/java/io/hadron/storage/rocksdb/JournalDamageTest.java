@@ -158,6 +158,23 @@ class JournalDamageTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30, 100})
+    void aFileThatEndsWithinItsPreparedBlocksIsDamage(int keptOfLastFrame) throws Exception {
+        int commits = 50;
+        Fixture fixture = new Fixture(dir.resolve("data"));
+        Fixture killed;
+        try (Store store = fixture.create()) {
+            byte[] witness = Files.readAllBytes(fixture.config.dir().resolve("witness"));
+            fixture.append(store, 1, commits, 100);
+            killed = fixture.killedCopy(dir.resolve("killed"));
+            Files.write(killed.config.dir().resolve("witness"), witness);
+        }
+        int length = (commits - 1) * DirectAccess.BLOCK + keptOfLastFrame;
+        Files.write(killed.liveLog(), Arrays.copyOf(Files.readAllBytes(killed.liveLog()), length));
+        isRefused(killed, "was cut");
+    }
+
     /** The checksum of a batch does not cover the leader's term, at byte 12. */
     @ParameterizedTest
     @ValueSource(ints = {JournalFrame.HEADER_BYTES + 12, IN_BATCH})
@@ -194,7 +211,12 @@ class JournalDamageTest {
         var at = new JournalPosition(7, real.at().commit(), real.at().file(), real.at().offset());
         file.position(4 * FRAME)
                 .put(
-                        new JournalFrame(at, 1_000, true, false, real.payloads(), real.changes())
+                        new JournalFrame(
+                                        at,
+                                        1_000,
+                                        JournalFrame.PADDED,
+                                        real.payloads(),
+                                        real.changes())
                                 .header());
         Files.write(killed.liveLog(), file.array());
         opensWith(killed, 4, 0);

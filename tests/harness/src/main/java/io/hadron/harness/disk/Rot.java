@@ -44,6 +44,15 @@ public final class Rot {
         }
     }
 
+    /** Replaces the end of a file with zeros, like a disk that has dropped confirmed writes. */
+    public static void zeroFrom(Path file, long position) throws IOException {
+        try (var open = new RandomAccessFile(file.toFile(), "rw")) {
+            long length = open.length();
+            open.setLength(position);
+            open.setLength(length);
+        }
+    }
+
     /** Shortens a file to a length. */
     public static void cut(Path file, long length) throws IOException {
         try (var open = new RandomAccessFile(file.toFile(), "rw")) {

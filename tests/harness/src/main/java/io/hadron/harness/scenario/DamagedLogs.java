@@ -127,7 +127,9 @@ final class DamagedLogs {
         for (int commits = 1; commits <= MOST_TAIL_COMMITS && !told; commits *= 4) {
             byte[] earlier = Files.readAllBytes(witness);
             List<JournalFrame> frames = killBeforeFlush(stage, node);
-            cutAt(frames.get(Math.max(0, frames.size() - commits)));
+            JournalFrame first = frames.get(Math.max(0, frames.size() - commits));
+            // The store itself would notice a shorter file.
+            Rot.zeroFrom(first.file(), first.at());
             Files.write(witness, earlier);
             List<String> before = reportsOfLoss(stage);
             node.start();
