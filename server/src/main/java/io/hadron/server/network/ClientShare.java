@@ -14,6 +14,7 @@ final class ClientShare {
     /** Requests and channels are counted in steps, so that most requests touch nothing shared. */
     private static final int STEP = 8;
 
+    private final NetworkContext context;
     private final Seat seat;
     private final InboundBudget.Account account;
     private final Shares calls;
@@ -21,6 +22,7 @@ final class ClientShare {
     private int counted;
 
     ClientShare(NetworkContext context, @Nullable SocketAddress client) {
+        this.context = context;
         this.seat = new Seat(context.seats(), "connections (limits.maxConnections)", client);
         this.account = context.budget().open(context.limits().inboundBytes());
         this.calls = context.calls();
@@ -38,12 +40,19 @@ final class ClientShare {
 
     /** Counts a new connection for its address. Returns the refusal, or null. */
     @Nullable String enter() {
-        return seat.enter();
+        return reported(seat.enter());
+    }
+
+    private @Nullable String reported(@Nullable String refusal) {
+        if (refusal != null) {
+            context.warnOfFullShare(refusal);
+        }
+        return refusal;
     }
 
     /** Counts the connection for its caller's team. Returns the refusal, or null. */
     synchronized @Nullable String join(Team team) {
-        String refusal = seat.join(team);
+        String refusal = reported(seat.join(team));
         if (refusal == null) {
             account.join(team);
             calls.move(caller, team, counted);

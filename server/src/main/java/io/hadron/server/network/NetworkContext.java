@@ -8,13 +8,21 @@ import io.hadron.server.session.RequestHandler;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The state that all connections of a node share. */
 public final class NetworkContext {
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkContext.class);
+
+    /** A refused client tries again and again, and must not fill the log. */
+    private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     /** Teams may have one open request or channel for this many bytes of heap. */
     private static final int HEAP_PER_CALL = 2 << 10;
 
@@ -31,6 +39,7 @@ public final class NetworkContext {
     private final Set<Connection> awake = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong sessions = new AtomicLong();
+    private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
     private final ConnectionLimit limit;
     private volatile @Nullable Failure recentTrouble;
 
@@ -125,6 +134,19 @@ public final class NetworkContext {
     /** Counts a connection of any port. Returns the number of connections above the limit. */
     int enter() {
         return Math.max(0, count.incrementAndGet() - limit.connections());
+    }
+
+    /** Tells the operator that a client's address or team has used up its connections. */
+    void warnOfFullShare(String refusal) {
+        long now = System.nanoTime();
+        long due = nextWarning.get();
+        if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_PAUSE_NANOS)) {
+            LOG.warn(
+                    "the node shares {} connections, and refuses a client: {} (the limit comes from {})",
+                    limit.connections(),
+                    refusal,
+                    limit.reason());
+        }
     }
 
     void leave() {
