@@ -68,6 +68,9 @@ public final class ServerMain {
             Hangup.handle();
         }
         NameLookups.shorten();
+        // Netty's search for leaks takes stack traces. The tests search, and a JVM option turns it
+        // on.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         int code =
                 new CommandLine(new ServerMain())
                         .setExpandAtFiles(false)
