@@ -181,6 +181,10 @@ final class CommitWriter {
             while (faults.first() == null) {
                 StoreWrite first = carried != null ? carried : take();
                 if (first == null && internalWrites.isEmpty()) {
+                    // The timer cannot sync a closed file, and the last flush may take long.
+                    if (commitLog.written() > commitLog.synced()) {
+                        commitLog.sync();
+                    }
                     return;
                 }
                 engine.backlog().committing(first != null);

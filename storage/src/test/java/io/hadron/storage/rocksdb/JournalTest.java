@@ -8,6 +8,7 @@ import io.hadron.storage.StorageMemory;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
+import io.hadron.storage.SyncMode;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -242,5 +243,17 @@ class JournalTest {
         try (RocksStore store = Fixture.store(killed.reopen())) {
             assertThat(Fixture.readable(store, 1)).hasSize(6);
         }
+    }
+
+    @Test
+    void aStopSyncsTheLastCommitsWithoutWaitingForItsFlush() throws Exception {
+        fixture.config = fixture.config.withSync(SyncMode.OS);
+        withoutPeriods(FILE_BYTES);
+        PayloadFiles files;
+        try (RocksStore store = fixture.create()) {
+            files = store.engine().payloads();
+            fixture.append(store, 1, 1, 100);
+        }
+        assertThat(files.syncs()).isPositive();
     }
 }
