@@ -63,11 +63,11 @@ public final class AdminCalls implements Admin {
     }
 
     PromoteCalls promotions() {
-        return new PromoteCalls(calls);
+        return new PromoteCalls(lane);
     }
 
     public LinkCalls links() {
-        return new LinkCalls(calls);
+        return new LinkCalls(lane);
     }
 
     public Lane lane() {
@@ -80,7 +80,7 @@ public final class AdminCalls implements Admin {
     }
 
     BackupCalls backups() {
-        return new BackupCalls(calls);
+        return new BackupCalls(lane);
     }
 
     @Override

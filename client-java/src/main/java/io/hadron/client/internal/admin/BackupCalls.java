@@ -42,9 +42,9 @@ public final class BackupCalls {
     private final BlockingCalls calls;
     private final Lane lane;
 
-    BackupCalls(BlockingCalls calls) {
-        this.calls = calls;
-        this.lane = calls.lane();
+    public BackupCalls(Lane lane) {
+        this.calls = new BlockingCalls(lane);
+        this.lane = lane;
     }
 
     public static BackupCalls of(Admin admin) {

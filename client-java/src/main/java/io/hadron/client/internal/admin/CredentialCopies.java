@@ -2,6 +2,7 @@ package io.hadron.client.internal.admin;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.hadron.client.admin.Admin;
+import io.hadron.client.internal.cluster.Lane;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.AccessExportRequest;
 import io.hadron.proto.wire.AccessExportResponse;
@@ -24,7 +25,11 @@ public final class CredentialCopies {
     private final BlockingCalls calls;
 
     public CredentialCopies(Admin admin) {
-        this.calls = new BlockingCalls(((AdminCalls) admin).lane());
+        this(((AdminCalls) admin).lane());
+    }
+
+    public CredentialCopies(Lane lane) {
+        this.calls = new BlockingCalls(lane);
     }
 
     /** Throws unless the caller may export. Reads nothing, since no name follows a tilde. */

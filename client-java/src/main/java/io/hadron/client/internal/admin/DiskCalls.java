@@ -23,14 +23,18 @@ public final class DiskCalls {
      * Blocks.
      */
     public static Map<String, Long> room(Admin admin, List<String> nodes) {
-        BlockingCalls calls = new BlockingCalls(((AdminCalls) admin).lane());
+        return room(((AdminCalls) admin).lane(), nodes);
+    }
+
+    public static Map<String, Long> room(Lane lane, List<String> nodes) {
+        BlockingCalls calls = new BlockingCalls(lane);
         // The metadata have the addresses of the nodes.
         calls.metadata(List.of());
         Map<String, Long> room = new HashMap<>();
         calls.await(() ->
                 CompletableFuture.allOf(
                         nodes.stream()
-                                .map(node -> ask(calls.lane(), node, room))
+                                .map(node -> ask(lane, node, room))
                                 .toArray(CompletableFuture<?>[]::new)));
         return room;
     }

@@ -4,6 +4,7 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
@@ -44,8 +45,8 @@ public final class LinkCalls {
 
     private final BlockingCalls calls;
 
-    LinkCalls(BlockingCalls calls) {
-        this.calls = calls;
+    public LinkCalls(Lane lane) {
+        this.calls = new BlockingCalls(lane);
     }
 
     public static LinkCalls of(Admin admin) {

@@ -1,6 +1,7 @@
 package io.hadron.client.internal.admin;
 
 import io.hadron.client.admin.Admin;
+import io.hadron.client.internal.cluster.Lane;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.PromoteRequest;
 import io.hadron.proto.wire.PromoteResponse;
@@ -19,8 +20,8 @@ public final class PromoteCalls {
 
     private final BlockingCalls calls;
 
-    PromoteCalls(BlockingCalls calls) {
-        this.calls = calls;
+    public PromoteCalls(Lane lane) {
+        this.calls = new BlockingCalls(lane);
     }
 
     public static PromoteCalls of(Admin admin) {

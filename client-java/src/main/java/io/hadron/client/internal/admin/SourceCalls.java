@@ -47,7 +47,7 @@ public final class SourceCalls {
 
     private final Lane lane;
 
-    SourceCalls(Lane lane) {
+    public SourceCalls(Lane lane) {
         this.lane = lane;
     }
 

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class ProgressCalls {
     private final Lane lane;
 
-    private ProgressCalls(Lane lane) {
+    public ProgressCalls(Lane lane) {
         this.lane = lane;
     }
 

@@ -43,7 +43,7 @@ public final class StateTransfers {
 
     private final Lane lane;
 
-    private StateTransfers(Lane lane) {
+    public StateTransfers(Lane lane) {
         this.lane = lane;
     }
 

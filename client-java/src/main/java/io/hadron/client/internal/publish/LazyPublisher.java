@@ -27,7 +27,7 @@ public final class LazyPublisher implements Publisher {
     }
 
     /** Threads open side by side: behind a lock their timeouts would add up. */
-    Publisher open() {
+    public Publisher open() {
         if (opened.get() == null && !closed) {
             try {
                 Publisher own = opening.get();

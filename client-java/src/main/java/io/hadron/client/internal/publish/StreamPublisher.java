@@ -264,7 +264,7 @@ public final class StreamPublisher implements Publisher {
         Calls.await(flushAsync());
     }
 
-    void burst(Runnable publishing) {
+    public void burst(Runnable publishing) {
         loop.burst(publishing);
         var unused = flushAsync();
     }
