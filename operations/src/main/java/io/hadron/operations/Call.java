@@ -23,6 +23,11 @@ public interface Call {
     /** Returns the zone of times that name none. */
     ZoneId zone();
 
+    /** Tells people why {@link #zone} applies. */
+    default String zoneReason() {
+        return "in the time zone of this machine (" + zone() + ")";
+    }
+
     /** Receives a message for people while the operation runs. */
     void say(String text);
 }

@@ -39,6 +39,11 @@ public final class NotingCall implements Call {
     }
 
     @Override
+    public String zoneReason() {
+        return call.zoneReason();
+    }
+
+    @Override
     public synchronized void say(String text) {
         if (notes.size() < MOST_NOTES) {
             notes.add(text);

@@ -27,15 +27,7 @@ public final class Starts {
         } catch (IllegalArgumentException notPlain) {
             Instant time = time(call, option, text);
             if (!TimeText.namesZone(text)) {
-                call.say(
-                        option
-                                + " "
-                                + text
-                                + " is "
-                                + time
-                                + ", in the time zone of this machine ("
-                                + call.zone()
-                                + ").");
+                call.say(option + " " + text + " is " + time + ", " + call.zoneReason() + ".");
             }
             return StartAt.time(time);
         }
