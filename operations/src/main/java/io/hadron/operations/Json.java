@@ -13,9 +13,12 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,16 +26,28 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes JSON. Fields keep their order. */
+/**
+ * Reads JSON, and writes records, lists, maps and trees. A record is an object of its {@link
+ * JsonComponent}s. Enums and instants are written as their {@code toString}.
+ */
 public final class Json {
     private static final JsonMapper MAPPER =
             JsonMapper.builder(forgetful().build())
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                     .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                    .enable(SerializationFeature.WRITE_ENUMS_USING_TO_STRING)
+                    .addModule(
+                            new SimpleModule()
+                                    .addSerializer(Record.class, new RecordMapping())
+                                    .addSerializer(Enum.class, ToStringSerializer.instance)
+                                    .addSerializer(Instant.class, ToStringSerializer.instance))
                     .build();
 
     private static final ObjectWriter STREAMING =
@@ -108,22 +123,66 @@ public final class Json {
     }
 
     /** Returns the JSON on one line. */
-    public static String compact(JsonNode node) {
+    public static String compact(Object value) {
+        return textOf(MAPPER.writer(), value);
+    }
+
+    private static String textOf(ObjectWriter writer, Object value) {
         try {
-            return MAPPER.writeValueAsString(node);
+            return writer.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
+            // The items of a lazy list are made here, and may fail.
+            throw e.getCause() instanceof OperationFailure own ? own : new UncheckedIOException(e);
         }
     }
 
     /** Writes the JSON on one line to a stream, without building the whole text in memory. */
-    public static void write(JsonNode node, OutputStream out) throws IOException {
-        STREAMING.writeValue(out, node);
+    public static void write(Object value, OutputStream out) throws IOException {
+        STREAMING.writeValue(out, value);
     }
 
     /** Returns the JSON indented. */
-    public static String pretty(JsonNode node) {
-        return node.toPrettyString();
+    public static String pretty(Object value) {
+        return textOf(MAPPER.writerWithDefaultPrettyPrinter(), value);
+    }
+
+    /** Returns a tree that is written like the value. Raw and lazy parts stay as they are. */
+    public static JsonNode tree(@Nullable Object value) {
+        return switch (value) {
+            case null -> NullNode.getInstance();
+            case JsonNode node -> node;
+            case Record record -> {
+                ObjectNode node = object();
+                RecordMapping.forEachField(record, (name, field) -> node.set(name, tree(field)));
+                yield node;
+            }
+            case Map<?, ?> map -> {
+                ObjectNode node = object();
+                map.forEach((name, field) -> node.set(name.toString(), tree(field)));
+                yield node;
+            }
+            case Iterable<?> items -> {
+                ArrayNode node = array();
+                items.forEach(item -> node.add(tree(item)));
+                yield node;
+            }
+            // The mapper would make it a decimal, which has another spelling.
+            case Double number -> JsonNodeFactory.instance.numberNode(number);
+            default -> MAPPER.valueToTree(value);
+        };
+    }
+
+    /**
+     * Fills a record of texts, flags and trees. A field that is missing, or of another type, is
+     * null or false: the caller words the refusal.
+     */
+    public static <R extends Record> R read(JsonNode object, Class<R> type) {
+        return RecordMapping.read(object, type);
+    }
+
+    /** Spells {@code NO_WORKER} as {@code no-worker}. */
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Returns a text field; null = missing or not text. */

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
+import java.util.AbstractList;
+import java.util.List;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value that is made while {@link Json#write} writes it, since its tree would take too much
@@ -29,15 +32,19 @@ public final class LazyJson extends JsonSerializable.Base {
         return JsonNodeFactory.instance.pojoNode(new LazyJson(content));
     }
 
-    /** Returns an array of which only one item exists at a time. */
-    public static JsonNode array(int size, IntFunction<JsonNode> item) {
-        return of((out, trees) -> {
-            out.writeStartArray();
-            for (int i = 0; i < size; i++) {
-                item.apply(i).serialize(out, trees);
+    /** Returns a list of which only one item exists at a time. */
+    public static <T extends @Nullable Object> List<T> list(int size, IntFunction<T> item) {
+        return new AbstractList<>() {
+            @Override
+            public T get(int index) {
+                return item.apply(index);
             }
-            out.writeEndArray();
-        });
+
+            @Override
+            public int size() {
+                return size;
+            }
+        };
     }
 
     @Override

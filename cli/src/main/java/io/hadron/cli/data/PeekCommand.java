@@ -1,12 +1,13 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.Peek;
 import io.hadron.operations.data.RecordFilter;
+import io.hadron.operations.data.RecordRow;
 import io.hadron.operations.data.Starts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -80,7 +81,7 @@ public final class PeekCommand extends CliCommand {
                 new RecordFilter(
                         key, type, contains, Starts.checked(session, "--until", until, name));
         Peek peek = new Peek(session, name, partition, filter);
-        try (RowStream rows = form.open(session)) {
+        try (RowPrinter<RecordRow> rows = form.printer(session)) {
             if (last == null) {
                 peek.from(
                         Starts.parse(session, "--from", from),

@@ -1,6 +1,6 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StandardOutput;
 import io.hadron.cli.session.StopSignal;
@@ -9,6 +9,7 @@ import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
+import io.hadron.operations.data.RecordRow;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,7 +24,7 @@ final class Printing {
     private final Session session;
     private final StopSignal stop;
     private final RecordForm form;
-    private final RowStream rows;
+    private final RowPrinter<RecordRow> rows;
     private final long count;
 
     /**
@@ -31,7 +32,12 @@ final class Printing {
      *
      * @param count number of records after which to end
      */
-    Printing(Session session, StopSignal stop, RecordForm form, RowStream rows, long count) {
+    Printing(
+            Session session,
+            StopSignal stop,
+            RecordForm form,
+            RowPrinter<RecordRow> rows,
+            long count) {
         this.session = session;
         this.stop = stop;
         this.form = form;

@@ -1,8 +1,7 @@
 package io.hadron.cli.data;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Progress;
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
@@ -15,7 +14,7 @@ import io.hadron.operations.data.AtomicPublishing;
 import io.hadron.operations.data.Duplicates;
 import io.hadron.operations.data.EventSource;
 import io.hadron.operations.data.Publishing;
-import io.hadron.operations.data.ReceiptJson;
+import io.hadron.operations.data.ReceiptRow;
 import io.hadron.proto.batch.Compression;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,15 +31,18 @@ final class PubRun {
     private final String stream;
     private final boolean quiet;
     private final Duplicates duplicates;
-    private final RowStream receipts;
+    private final RowPrinter<ReceiptRow> receipts;
     private long published;
+
+    /** The answer for a caller who wants no single receipts. */
+    record Summary(String stream, long published, double seconds) {}
 
     PubRun(Session session, String stream, boolean quiet, Duplicates duplicates) {
         this.session = session;
         this.stream = stream;
         this.quiet = quiet;
         this.duplicates = duplicates;
-        this.receipts = session.output().stream(PubRun::line);
+        this.receipts = session.output().printer(PubRun::line);
     }
 
     void publish(Publisher publisher, EventSource source, long totalBytes)
@@ -75,7 +77,7 @@ final class PubRun {
         }
         try (receipts) {
             for (Receipt receipt : committed.receipts()) {
-                receipts.write(ReceiptJson.of(receipt, committed));
+                receipts.write(ReceiptRow.of(receipt, committed.id()));
             }
         }
     }
@@ -88,7 +90,7 @@ final class PubRun {
                 duplicates.count(receipt);
                 progress.at(source.consumed(), Figures.count(published) + " records");
                 if (!quiet) {
-                    receipts.write(ReceiptJson.of(receipt));
+                    receipts.write(ReceiptRow.of(receipt));
                 }
             }
 
@@ -116,7 +118,7 @@ final class PubRun {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         session.output()
                 .object(
-                        ReceiptJson.summary(stream, published, seconds),
+                        new Summary(stream, published, Math.round(seconds * 1000) / 1000.0),
                         _ ->
                                 String.format(
                                         Locale.ROOT,
@@ -127,12 +129,12 @@ final class PubRun {
                                         published / Math.max(seconds, 0.001)));
     }
 
-    private static String line(ObjectNode receipt) {
-        return receipt.path("stream").asText()
+    private static String line(ReceiptRow receipt) {
+        return receipt.stream()
                 + "/"
-                + receipt.path("partition").asText()
+                + receipt.partition()
                 + "/"
-                + receipt.path("offset").asText()
-                + (receipt.path("duplicate").asBoolean() ? " (was there already)" : "");
+                + receipt.offset()
+                + (receipt.duplicate() ? " (was there already)" : "");
     }
 }

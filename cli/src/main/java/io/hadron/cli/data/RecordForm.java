@@ -1,13 +1,12 @@
 package io.hadron.cli.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.RecordContents;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordRow;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,7 +28,7 @@ public final class RecordForm {
     private @Nullable RecordTemplate template;
 
     /** Checks the options, and returns the rows for {@link #write}. */
-    public RowStream open(Session session) {
+    public RowPrinter<RecordRow> printer(Session session) {
         if (values || format != null) {
             if ((values && format != null) || jsonValues || session.options().format() != null) {
                 throw OperationFailure.usage(
@@ -44,38 +43,36 @@ public final class RecordForm {
             }
             template = new RecordTemplate(format == null ? "%v\n" : format);
         }
-        return session.output().stream(RecordForm::line);
+        return session.output().printer(RecordForm::line);
     }
 
-    public void write(RowStream rows, Message message) {
+    public void write(RowPrinter<RecordRow> rows, Message message) {
         if (template == null) {
-            rows.write(new RecordJson(jsonValues).of(message));
+            rows.write(new RecordJson(jsonValues).row(message));
         } else {
-            rows.write(template.fill(message));
+            rows.writeBytes(template.fill(message));
         }
     }
 
     /** Returns one line for people: position, key and value. */
-    private static String line(ObjectNode node) {
-        String attempt = node.path("attempt").asInt() > 1 ? " attempt " + node.path("attempt") : "";
-
-        return node.path("stream").asText()
+    private static String line(RecordRow row) {
+        String key = row.contents().keyText();
+        return row.stream()
                 + "/"
-                + node.path("partition").asText()
+                + row.partition()
                 + "/"
-                + node.path("offset").asText()
-                + attempt
+                + row.offset()
+                + (row.attempt() > 1 ? " attempt " + row.attempt() : "")
                 + "  "
-                + (node.path("key").isNull() ? "" : node.path("key").asText() + "  ")
-                + shownValue(node);
+                + (key == null ? "" : key + "  ")
+                + shownValue(row.contents());
     }
 
-    private static String shownValue(ObjectNode node) {
-        JsonNode shown = node.path("value");
-        // With --json-values, the text null has the field valueText.
-        if (shown.isNull() && !node.has("valueText") && !node.path("key").isNull()) {
-            return node.path("headers").has("hadron-dl-truncated") ? "(left out)" : "(tombstone)";
+    private static String shownValue(RecordContents contents) {
+        // With --json-values, the text null has a valueText.
+        if (contents.value().isNull() && contents.valueText() == null && !contents.key().isNull()) {
+            return contents.headers().has("hadron-dl-truncated") ? "(left out)" : "(tombstone)";
         }
-        return shown.isContainerNode() || shown.isPojo() ? Json.compact(shown) : shown.asText();
+        return contents.shownValue();
     }
 }

@@ -1,6 +1,6 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.HealthFlags;
@@ -12,6 +12,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.Follow;
+import io.hadron.operations.data.RecordRow;
 import io.hadron.operations.data.Starts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -87,7 +88,7 @@ public final class SubCommand extends CliCommand {
                             + " --to "
                             + from);
         }
-        RowStream rows = form.open(session);
+        RowPrinter<RecordRow> rows = form.printer(session);
         StartAt start = from == null ? null : Starts.parse(session, "--from", from);
         String name = session.stream(stream);
         Follow follow = new Follow(session, name, start, create);

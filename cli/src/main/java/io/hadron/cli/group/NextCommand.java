@@ -1,7 +1,7 @@
 package io.hadron.cli.group;
 
 import io.hadron.cli.data.RecordForm;
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Patience;
@@ -10,6 +10,7 @@ import io.hadron.client.Delivery;
 import io.hadron.core.model.DurationText;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.RecordRow;
 import io.hadron.operations.group.NextMessage;
 import io.hadron.operations.group.Verdict;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class NextCommand extends CliCommand {
                     "--ack, --nack and --reject exclude each other", "use one of them");
         }
         Verdict verdict = verdict();
-        RowStream rows = form.open(session);
+        RowPrinter<RecordRow> rows = form.printer(session);
         String result;
         try (NextMessage next = new NextMessage(session, session.group(group))) {
             Delivery message = take(session, next);

@@ -1,6 +1,5 @@
 package io.hadron.cli.output;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Json;
 import java.io.IOException;
@@ -46,20 +45,19 @@ public final class Output {
     }
 
     /** Prints a list of results. */
+    public <T> void rows(List<? extends T> rows, io.hadron.cli.table.Table<T> table) {
+        if (format() == Format.NDJSON) {
+            rows.forEach(row -> line(Json.compact(row)));
+        } else {
+            object(rows, table::render);
+        }
+    }
+
     public void rows(List<ObjectNode> rows, Table table) {
-        switch (format()) {
-            case TABLE -> print(table.render(rows));
-            case JSON -> {
-                ArrayNode array = Json.array();
-                array.addAll(rows);
-                line(Json.pretty(array));
-            }
-            case YAML -> {
-                ArrayNode array = Json.array();
-                array.addAll(rows);
-                print(Yaml.of(array));
-            }
-            case NDJSON -> rows.forEach(row -> line(Json.compact(row)));
+        if (format() == Format.NDJSON) {
+            rows.forEach(row -> line(Json.compact(row)));
+        } else {
+            object(rows, table::render);
         }
     }
 
@@ -68,12 +66,12 @@ public final class Output {
      *
      * @param text returns the text for people
      */
-    public void object(ObjectNode node, Function<ObjectNode, String> text) {
+    public <T> void object(T result, Function<? super T, String> text) {
         switch (format()) {
-            case TABLE -> print(text.apply(node));
-            case JSON -> line(Json.pretty(node));
-            case YAML -> print(Yaml.of(node));
-            case NDJSON -> line(Json.compact(node));
+            case TABLE -> print(text.apply(result));
+            case JSON -> line(Json.pretty(result));
+            case YAML -> print(Yaml.of(Json.tree(result)));
+            case NDJSON -> line(Json.compact(result));
         }
     }
 
@@ -81,6 +79,10 @@ public final class Output {
      * Prints results one by one as they arrive. Default: text on a terminal, otherwise one JSON
      * object per line.
      */
+    public <T> RowPrinter<T> printer(Function<? super T, String> text) {
+        return new RowPrinter<>(this, formatOr(terminal ? Format.TABLE : Format.NDJSON), text);
+    }
+
     public RowStream stream(Function<ObjectNode, String> text) {
         return new RowStream(this, formatOr(terminal ? Format.TABLE : Format.NDJSON), text);
     }
@@ -103,9 +105,9 @@ public final class Output {
     }
 
     /** Prints one object without a line end, and without building its whole text in memory. */
-    void json(ObjectNode node) {
+    void json(Object result) {
         try {
-            Json.write(node, out);
+            Json.write(result, out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,26 +1,25 @@
 package io.hadron.cli.topic;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.RowStream;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
+import io.hadron.cli.table.Table;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicHandler;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.Topics;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.LineReader;
+import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.data.TextStream;
 import io.hadron.operations.topic.Envelope;
-import io.hadron.operations.topic.TopicJson;
 import io.hadron.operations.topic.TopicOperations;
+import io.hadron.operations.topic.TopicRow;
 import io.hadron.proto.TopicNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,10 +56,8 @@ public final class TopicCommand {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String value(ObjectNode node) {
-        return node.path("value").isValueNode() && !node.path("value").isPojo()
-                ? node.path("value").asText("")
-                : Json.compact(node.path("value"));
+    private static String value(TopicRow row) {
+        return row.contents().value().isNull() ? "" : row.contents().shownValue();
     }
 
     @Command(name = "pub", description = "Publish a message, or each line of standard input.")
@@ -162,9 +159,8 @@ public final class TopicCommand {
             HadronClient _ = session.client();
             int code;
             try (StopSignal stop = new StopSignal();
-                    RowStream rows =
-                            session.output().stream(
-                                    node -> node.path("topic").asText() + "  " + value(node))) {
+                    RowPrinter<TopicRow> rows =
+                            session.output().printer(row -> row.topic() + "  " + value(row))) {
                 CompletableFuture<Subscription> started = new CompletableFuture<>();
                 TopicHandler print =
                         message -> {
@@ -195,14 +191,14 @@ public final class TopicCommand {
             return code;
         }
 
-        private void print(RowStream rows, TopicMessage message) {
+        private void print(RowPrinter<TopicRow> rows, TopicMessage message) {
             if (values) {
-                rows.write(
+                rows.writeBytes(
                         List.of(
                                 Objects.requireNonNullElse(message.value(), new byte[0]),
                                 utf8("\n")));
             } else {
-                rows.write(TopicJson.of(message, jsonValues));
+                rows.write(TopicRow.of(message, new RecordJson(jsonValues)));
             }
             rows.flush();
         }
@@ -223,9 +219,9 @@ public final class TopicCommand {
 
         @Override
         protected int run(Session session) {
-            ObjectNode reply =
+            TopicRow reply =
                     TopicOperations.request(session, topic, content.envelope(), utf8(value));
-            session.output().object(reply, node -> Table.oneLine(value(node)) + "\n");
+            session.output().object(reply, row -> Table.oneLine(value(row)) + "\n");
             return ExitCode.OK;
         }
     }

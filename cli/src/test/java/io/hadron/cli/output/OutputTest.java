@@ -2,32 +2,30 @@ package io.hadron.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class OutputTest {
-    private static final Table TABLE =
-            new Table(Column.text("NAME", "name"), Column.number("COUNT", "count"));
+    record Row(String name, long count) {}
+
+    private static final Table<Row> TABLE =
+            new Table<>(Column.text("NAME", Row::name), Column.number("COUNT", Row::count));
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     private String rows(@Nullable Format format, boolean terminal) {
         Output output = new Output(bytes, format, terminal, false);
-        output.rows(List.of(row("a", 1), row("bb\u001b[2J", 20_000)), TABLE);
+        output.rows(List.of(new Row("a", 1), new Row("bb\u001b[2J", 20_000)), TABLE);
         output.flush();
         return bytes.toString(StandardCharsets.UTF_8);
-    }
-
-    private static ObjectNode row(String name, long count) {
-        return Json.object().put("name", name).put("count", count);
     }
 
     @Test
@@ -68,9 +66,9 @@ class OutputTest {
     @Test
     void streamsOfRowsAreOneArrayInJson() {
         Output output = new Output(bytes, Format.JSON, false, false);
-        try (RowStream rows = output.stream(Object::toString)) {
-            rows.write(row("a", 1));
-            rows.write(row("b", 2));
+        try (RowPrinter<Row> rows = output.printer(Object::toString)) {
+            rows.write(new Row("a", 1));
+            rows.write(new Row("b", 2));
         }
         assertThat(bytes.toString(StandardCharsets.UTF_8))
                 .isEqualTo("[\n{\"name\":\"a\",\"count\":1},\n{\"name\":\"b\",\"count\":2}\n]\n");
@@ -89,15 +87,9 @@ class OutputTest {
     @Test
     void aHugeCellWidensOnlyItsOwnRow() {
         String huge = "x".repeat(30_000);
-        var rows =
-                Stream.of("a", huge)
-                        .map(name ->
-                                JsonNodeFactory.instance
-                                        .objectNode()
-                                        .put("name", name)
-                                        .put("lag", 1))
-                        .toList();
-        Table table = new Table(Column.text("NAME", "name"), Column.number("LAG", "lag"));
+        List<Row> rows = List.of(new Row("a", 1), new Row(huge, 1));
+        Table<Row> table =
+                new Table<>(Column.text("NAME", Row::name), Column.number("LAG", Row::count));
         assertThat(table.render(rows).lines())
                 .containsExactly("NAME   LAG", "a        1", huge + "     1");
     }

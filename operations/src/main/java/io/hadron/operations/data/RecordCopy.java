@@ -2,6 +2,7 @@ package io.hadron.operations.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
+import io.hadron.operations.Json;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -87,17 +88,15 @@ public final class RecordCopy implements Message {
         return tooLarge;
     }
 
-    /**
-     * Returns the record's JSON. An incomplete copy adds {@code cut}, {@code valueBytes} and
-     * perhaps {@code tooLarge}.
-     */
     public ObjectNode json(RecordJson records) {
-        ObjectNode json = records.of(this);
-        if (cut) {
-            json.put("cut", true).put("valueBytes", valueBytes);
-        }
+        return (ObjectNode) Json.tree(row(records));
+    }
+
+    public RecordPreview row(RecordJson records) {
+        RecordRow row = records.row(this);
         // A record that was not read has no known origin.
-        return tooLarge ? json.put("tooLarge", true).without("recordId") : json;
+        return new RecordPreview(
+                tooLarge ? row.withoutId() : row, cut, cut ? valueBytes : null, tooLarge);
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.hadron.operations.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.hadron.client.Delivery;
 import io.hadron.client.Message;
 import io.hadron.operations.Json;
@@ -18,8 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts records to JSON with the fields {@code stream, partition, offset, term, timestamp, key,
- * value, headers, attempt, recordId}. Text stays text. Other bytes become Base64, marked by the
+ * Converts records to {@link RecordRow}s. Text stays text. Other bytes become Base64, marked by the
  * field {@code keyEncoding} or {@code valueEncoding}.
  */
 public final class RecordJson {
@@ -30,6 +31,8 @@ public final class RecordJson {
 
     private final boolean jsonValues;
     private final boolean lazy;
+
+    private record Encoded(JsonNode json, @Nullable String encoding) {}
 
     /**
      * Creates a converter.
@@ -47,57 +50,54 @@ public final class RecordJson {
 
     /**
      * Returns a converter that makes no copy of large contents, and embeds no value above 128 KiB.
-     * Its trees are only good for {@link Json#write}.
+     * Its rows are only good for {@link Json#write}.
      */
     public static RecordJson forWriting(boolean jsonValues) {
         return new RecordJson(jsonValues, true);
     }
 
     public ObjectNode of(Message message) {
-        ObjectNode node =
-                Json.object()
-                        .put("stream", message.stream())
-                        .put("partition", message.partition())
-                        .put("offset", message.offset())
-                        .put("term", message.term())
-                        .put("timestamp", message.timestamp());
-        putBytes(node, "key", message.keyBuffer());
-        putValue(node, message);
-        node.set("headers", headers(message));
-        putHeaderOrder(node, message.headers());
-        node.put("attempt", message instanceof Delivery delivery ? delivery.attempt() : 0);
-        if (message.offset() >= 0) {
-            node.put("recordId", message.recordId());
-        }
-        return node;
+        return (ObjectNode) Json.tree(row(message));
+    }
+
+    public RecordRow row(Message message) {
+        return new RecordRow(
+                message.stream(),
+                message.partition(),
+                message.offset(),
+                message.term(),
+                contents(message),
+                message instanceof Delivery delivery ? delivery.attempt() : 0,
+                message.offset() >= 0 ? message.recordId() : null);
     }
 
     /**
-     * Adds the value, embedded as it is written if it is JSON. If parsing the output would not
-     * return the same bytes, for instance for a quoted string, the field {@code valueText} has the
-     * exact text.
+     * A JSON value is embedded as it is written. If parsing the output would not return the same
+     * bytes, for instance for a quoted string, {@code valueText} has the exact text.
      */
-    private void putValue(ObjectNode node, Message message) {
+    public RecordContents contents(Message message) {
         ByteBuffer content = message.valueBuffer();
         boolean embeds =
                 jsonValues
                         && content != null
                         && (!lazy || content.remaining() <= MOST_LAZILY_EMBEDDED);
         JsonTrees.Embedded embedded = embeds ? JsonTrees.embed(message, lazy) : null;
-        if (embedded == null) {
-            putBytes(node, "value", content);
-            return;
-        }
-        node.set("value", embedded.json());
-        if (!embedded.exact()) {
-            putBytes(node, EventJson.VALUE_TEXT, content);
-        }
+        Encoded key = encode(message.keyBuffer());
+        Encoded value = embedded == null ? encode(content) : new Encoded(embedded.json(), null);
+        return new RecordContents(
+                message.timestamp(),
+                key.json,
+                key.encoding,
+                value.json,
+                value.encoding,
+                embedded == null || embedded.exact() ? null : encode(content).json,
+                headers(message),
+                headerOrder(message.headers()));
     }
 
-    private void putBytes(ObjectNode node, String field, @Nullable ByteBuffer content) {
+    private Encoded encode(@Nullable ByteBuffer content) {
         if (content == null) {
-            node.putNull(field);
-            return;
+            return new Encoded(NullNode.getInstance(), null);
         }
         ByteBuffer heap =
                 content.hasArray()
@@ -106,25 +106,21 @@ public final class RecordJson {
         byte[] bytes = heap.array();
         int from = heap.arrayOffset() + heap.position();
         int length = heap.remaining();
-        boolean isText = Utf8.isValid(bytes, from, from + length);
-        if (lazy && length > LAZY_BYTES) {
-            node.set(
-                    field,
-                    isText
+        boolean later = lazy && length > LAZY_BYTES;
+        if (Utf8.isValid(bytes, from, from + length)) {
+            return new Encoded(
+                    later
                             ? LazyJson.of((out, _) -> out.writeUTF8String(bytes, from, length))
-                            : LazyJson.of((out, _) -> out.writeBinary(bytes, from, length)));
-        } else {
-            node.put(
-                    field,
-                    isText
-                            ? new String(bytes, from, length, StandardCharsets.UTF_8)
-                            : Base64.getEncoder()
-                                    .encodeToString(
-                                            Arrays.copyOfRange(bytes, from, from + length)));
+                            : TextNode.valueOf(
+                                    new String(bytes, from, length, StandardCharsets.UTF_8)),
+                    null);
         }
-        if (!isText) {
-            node.put(field + "Encoding", BASE64);
+        if (later) {
+            return new Encoded(
+                    LazyJson.of((out, _) -> out.writeBinary(bytes, from, length)), BASE64);
         }
+        byte[] copy = Arrays.copyOfRange(bytes, from, from + length);
+        return new Encoded(TextNode.valueOf(Base64.getEncoder().encodeToString(copy)), BASE64);
     }
 
     /** Returns the headers by name. A repeated name has an array of values. */
@@ -145,10 +141,10 @@ public final class RecordJson {
     }
 
     /**
-     * Adds the order of the headers if a name repeats with other names in between, since an object
-     * cannot express that. JavaScript also loses the order if a name is a number.
+     * Returns the order of the headers if a name repeats with other names in between, since an
+     * object cannot express that. JavaScript also loses the order if a name is a number.
      */
-    private static void putHeaderOrder(ObjectNode node, List<RecordHeader> headers) {
+    private static @Nullable List<String> headerOrder(List<RecordHeader> headers) {
         Set<String> seen = new HashSet<>();
         String last = null;
         boolean apart = false;
@@ -157,10 +153,7 @@ public final class RecordJson {
             last = header.key();
             apart |= headers.size() > 1 && isNumber(last);
         }
-        if (apart) {
-            ArrayNode order = node.putArray(EventJson.HEADER_ORDER);
-            headers.forEach(header -> order.add(header.key()));
-        }
+        return apart ? headers.stream().map(RecordHeader::key).toList() : null;
     }
 
     private static boolean isNumber(String name) {
@@ -170,11 +163,8 @@ public final class RecordJson {
     }
 
     private JsonNode header(byte @Nullable [] value) {
-        ObjectNode holder = Json.object();
-        putBytes(holder, "value", value == null ? null : ByteBuffer.wrap(value));
-        return holder.has("valueEncoding")
-                ? Json.object().set(BASE64, holder.path("value"))
-                : holder.path("value");
+        Encoded encoded = encode(value == null ? null : ByteBuffer.wrap(value));
+        return encoded.encoding == null ? encoded.json : Json.object().set(BASE64, encoded.json);
     }
 
     /** Returns the bytes as text; null = they are not UTF-8. */

@@ -1,6 +1,5 @@
 package io.hadron.operations.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.ReadMemory;
@@ -11,6 +10,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.RecordCopy;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -103,11 +103,8 @@ public final class Follower implements AutoCloseable {
         reader = builder.open();
     }
 
-    /**
-     * Returns the JSON of the next match, to be written before the next call; null = none came in
-     * time.
-     */
-    public @Nullable JsonNode poll(Duration wait, RecordJson records) {
+    /** Returns the next match, to be written before the next call; null = none came in time. */
+    public @Nullable RecordPreview poll(Duration wait, RecordJson records) {
         if (starved) {
             starved = false;
             LockSupport.parkNanos(wait.toNanos());
@@ -127,7 +124,7 @@ public final class Follower implements AutoCloseable {
             }
             if (pass(message)
                     && (message instanceof RecordCopy || selection.filter().test(message))) {
-                return json(selection.limited(message), records);
+                return row(selection.limited(message), records);
             }
         } while (System.nanoTime() - deadline < 0);
         return null;
@@ -166,17 +163,17 @@ public final class Follower implements AutoCloseable {
         }
     }
 
-    private JsonNode json(Message message, RecordJson records) {
+    private RecordPreview row(Message message, RecordJson records) {
         if (selection.refuses(message)) {
             throw selection.refusal(message);
         }
 
         if (message instanceof RecordCopy standIn) {
-            return standIn.json(records);
+            return standIn.row(records);
         }
         return selection.previewBytes() == RecordCopy.WHOLE
-                ? records.of(message)
-                : RecordCopy.of(message, selection.previewBytes()).json(records);
+                ? RecordPreview.whole(records.row(message))
+                : RecordCopy.of(message, selection.previewBytes()).row(records);
     }
 
     /** Moves past a record. Returns false if a page has shown it already. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
@@ -15,12 +14,14 @@ import io.hadron.core.model.Names;
 import io.hadron.operations.Json;
 import io.hadron.operations.data.Events;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,49 +82,47 @@ public final class TaskLines {
         return new TaskLines(lazy, lazy);
     }
 
-    /** Large values are not copied, so the tree is only good for {@link Json#write}. */
-    public ObjectNode task(StageTask task) {
-        ObjectNode node =
-                Json.object()
-                        .put("pipeline", task.pipeline())
-                        .put("stage", task.stage())
-                        .put("instance", task.instance())
-                        .put("attempt", task.attempt())
-                        .put("idempotencyKey", task.idempotencyKey());
-        node.setAll(standing(task));
-        node.set("root", record(task.root()));
-        ObjectNode inputs = node.putObject("inputs");
-        task.inputs().forEach((name, input) -> inputs.set(name, record(input)));
-        for (var list : task.inputLists().entrySet()) {
-            ArrayNode array = inputs.putArray(list.getKey());
-            list.getValue().forEach(input -> array.add(record(input)));
-        }
-        if (task.hasItem()) {
-            node.put("index", task.index()).set("item", record(task.item()));
-        }
-        task.cause()
-                .ifPresent(cause ->
-                        node.putObject("cause")
-                                .put("cancelled", cause.cancelled())
-                                .put("stage", cause.stage())
-                                .put("reason", cause.reason())
-                                .put("uncertain", task.causeUncertain()));
-        task.causeIdempotencyKey()
-                .ifPresent(key -> node.withObjectProperty("cause").put("idempotencyKey", key));
-        return node;
+    /** Large values are not copied, so the line is only good for {@link Json#write}. */
+    public TaskLine task(StageTask task) {
+        Map<String, Object> inputs = new LinkedHashMap<>();
+        task.inputs().forEach((name, input) -> inputs.put(name, record(input)));
+        task.inputLists()
+                .forEach(
+                        (name, list) -> inputs.put(name, list.stream().map(this::record).toList()));
+        return new TaskLine(
+                task.pipeline(),
+                task.stage(),
+                task.instance(),
+                task.attempt(),
+                task.idempotencyKey(),
+                standing(task),
+                record(task.root()),
+                inputs,
+                task.hasItem() ? task.index() : null,
+                task.hasItem() ? record(task.item()) : null,
+                cause(task));
     }
 
-    private ObjectNode record(Message message) {
+    private static TaskLine.@Nullable Cause cause(StageTask task) {
+        return task.cause()
+                .map(cause ->
+                        new TaskLine.Cause(
+                                cause.cancelled(),
+                                cause.stage(),
+                                cause.reason(),
+                                task.causeUncertain(),
+                                task.causeIdempotencyKey().orElse(null)))
+                .orElse(null);
+    }
+
+    private RecordRow record(Message message) {
         ByteBuffer value = message.valueBuffer();
         return (value != null && value.remaining() > LargeValues.LARGE ? largeRecords : records)
-                .of(message);
+                .row(message);
     }
 
-    /** Returns the fields of a task that an extension changes. */
-    public static ObjectNode standing(StageTask task) {
-        return Json.object()
-                .put("deadline", task.deadline().toString())
-                .put("cancelling", task.cancelling());
+    public static TaskLine.Standing standing(StageTask task) {
+        return new TaskLine.Standing(task.deadline(), task.cancelling());
     }
 
     /**

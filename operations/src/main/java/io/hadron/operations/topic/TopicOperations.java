@@ -1,10 +1,10 @@
 package io.hadron.operations.topic;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicHandler;
 import io.hadron.client.Topics;
 import io.hadron.operations.Call;
+import io.hadron.operations.data.RecordJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +21,14 @@ public final class TopicOperations {
     }
 
     /** Sends a request, and returns its reply. */
-    public static ObjectNode request(Call call, String topic, Envelope envelope, byte[] value) {
-        return TopicJson.of(call.client().topics().request(topic, envelope.event(value)), false);
+    public static TopicRow request(Call call, String topic, Envelope envelope, byte[] value) {
+        return TopicRow.of(
+                call.client().topics().request(topic, envelope.event(value)),
+                new RecordJson(false));
     }
 
     /**
-     * Passes messages to a handler; {@link TopicJson} converts them.
+     * Passes messages to a handler; {@link TopicRow} converts them.
      *
      * @param queue name of the subscribers that share the messages; null = this one gets all
      */

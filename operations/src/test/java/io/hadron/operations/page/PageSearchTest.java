@@ -3,7 +3,6 @@ package io.hadron.operations.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
@@ -17,6 +16,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.RecordCopy;
 import io.hadron.operations.data.RecordFilter;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.proto.batch.Compression;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -186,7 +186,7 @@ class PageSearchTest {
                             RecordFilter.ALL,
                             RecordCopy.WHOLE);
             try (Follower follower = new Follower(call, all, memory)) {
-                Supplier<JsonNode> next =
+                Supplier<RecordPreview> next =
                         () -> follower.poll(Duration.ofMillis(10), new RecordJson(false));
                 while (memory.refusals.get() == 0) {
                     assertThat(next.get()).isNull();
@@ -197,7 +197,9 @@ class PageSearchTest {
                                         .filter(Objects::nonNull)
                                         .findFirst()
                                         .orElseThrow()
-                                        .path("headers"))
+                                        .record()
+                                        .contents()
+                                        .headers())
                         .hasSize(400);
             }
             assertThat(memory.used).isZero();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Subscription;
+import io.hadron.operations.Json;
 import io.hadron.operations.LocalCall;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -22,7 +23,8 @@ class TopicOperationsTest {
                         .topics()
                         .respond("price", request -> record(request.header("item")))) {
             Envelope envelope = new Envelope(null, Map.of("item", "tea"), null);
-            JsonNode reply = TopicOperations.request(call, "price", envelope, new byte[0]);
+            JsonNode reply =
+                    Json.tree(TopicOperations.request(call, "price", envelope, new byte[0]));
             assertThat(reply.path("value").asText()).isEqualTo("tea");
             assertThat(reply.has("offset")).isFalse();
         }

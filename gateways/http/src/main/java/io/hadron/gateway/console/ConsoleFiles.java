@@ -1,9 +1,8 @@
 package io.hadron.gateway.console;
 
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.ApiFailure;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Router;
-import io.hadron.operations.Json;
 import io.hadron.server.gateway.HttpExchange;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,7 @@ public final class ConsoleFiles implements Router.Pages {
     private @Nullable Site site;
 
     @Override
-    public Answer answer(HttpExchange exchange) throws IOException {
+    public HttpAnswer<?> answer(HttpExchange exchange) throws IOException {
         if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
             ApiFailure refusal =
                     new ApiFailure(
@@ -23,12 +22,12 @@ public final class ConsoleFiles implements Router.Pages {
                             "METHOD_NOT_ALLOWED",
                             "the console's files can only be read",
                             "the API is below /api/v1");
-            return Answer.failure(refusal, Json.object()).header("Allow", "GET, HEAD");
+            return HttpAnswer.failure(refusal).header("Allow", "GET, HEAD");
         }
         String path = exchange.target().split("\\?", 2)[0];
         if (path.equals("/") || path.equals("/console")) {
             // A relative location keeps the prefix of a proxy.
-            return Answer.redirect("console/");
+            return HttpAnswer.redirect("console/");
         }
         Site loaded = site();
         StaticFile file =

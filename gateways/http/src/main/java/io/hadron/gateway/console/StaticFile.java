@@ -1,6 +1,6 @@
 package io.hadron.gateway.console;
 
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.server.gateway.HttpExchange;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class StaticFile {
         gzipped = type.startsWith("font/") ? null : gzip(content);
     }
 
-    Answer answer(HttpExchange exchange) {
+    HttpAnswer<?> answer(HttpExchange exchange) {
         // The tag is weak, because it stands for both encodings.
         return content(exchange.header("If-None-Match"), exchange.header("Accept-Encoding"))
                 .header("ETag", "W/" + tag)
@@ -36,14 +36,14 @@ final class StaticFile {
                 .header("Vary", "Accept-Encoding");
     }
 
-    private Answer content(@Nullable String knownTags, @Nullable String encodings) {
+    private HttpAnswer<?> content(@Nullable String knownTags, @Nullable String encodings) {
         if (knownTags != null && knownTags.contains(tag)) {
-            return Answer.bytes(type, new byte[0]).status(304);
+            return HttpAnswer.bytes(type, new byte[0]).status(304);
         }
         if (gzipped != null && encodings != null && ACCEPTS_GZIP.matcher(encodings).find()) {
-            return Answer.bytes(type, gzipped).header("Content-Encoding", "gzip");
+            return HttpAnswer.bytes(type, gzipped).header("Content-Encoding", "gzip");
         }
-        return Answer.bytes(type, plain);
+        return HttpAnswer.bytes(type, plain);
     }
 
     static String sha256(byte[] content) {

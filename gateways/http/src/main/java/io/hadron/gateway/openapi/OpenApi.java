@@ -3,7 +3,7 @@ package io.hadron.gateway.openapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -34,18 +34,19 @@ public final class OpenApi {
     public static Route route(List<Route> table, String publicUrl) {
         return Route.get("/openapi.json", "Get this document.")
                 .anonymous()
-                .handle(
-                        new Route.Handler() {
+                .answers(
+                        JsonNode.class,
+                        new Route.Answering<>() {
                             private byte @Nullable [] bytes;
 
                             @Override
-                            public synchronized Answer answer(Request request) {
+                            public synchronized HttpAnswer<JsonNode> answer(Request request) {
                                 if (bytes == null) {
                                     bytes =
                                             Json.compact(new OpenApi().document(table, publicUrl))
                                                     .getBytes(StandardCharsets.UTF_8);
                                 }
-                                return Answer.shared(JSON, bytes);
+                                return HttpAnswer.shared(JSON, bytes);
                             }
                         });
     }

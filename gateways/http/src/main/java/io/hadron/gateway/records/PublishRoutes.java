@@ -5,14 +5,14 @@ import io.hadron.client.Committed;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.LazyJson;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.MissingStream;
-import io.hadron.operations.data.ReceiptJson;
+import io.hadron.operations.data.ReceiptRow;
 import io.hadron.server.gateway.MemoryBudget;
 import java.util.List;
 import java.util.Locale;
@@ -76,10 +76,10 @@ public final class PublishRoutes {
                                 "One record a line, with the fields key, value, headers and id.")
                         .body(Upload.EVENT, "One CloudEvent.")
                         .body(Upload.BATCH, "An array of CloudEvents.")
-                        .handle(this::publish));
+                        .answersList(ReceiptRow.class, this::publish));
     }
 
-    private Answer publish(Request request) throws InterruptedException {
+    private HttpAnswer<List<ReceiptRow>> publish(Request request) throws InterruptedException {
         Publishers.Target target = target(request);
         String stream = target.stream();
         Upload upload = new Upload(request, bytes -> charge(request, bytes));
@@ -150,14 +150,14 @@ public final class PublishRoutes {
         }
     }
 
-    private Answer send(Request request, Publishers.Lease lease, Upload upload)
-            throws InterruptedException {
+    private HttpAnswer<List<ReceiptRow>> send(
+            Request request, Publishers.Lease lease, Upload upload) throws InterruptedException {
         charge(request, Receipts.heapBytes(upload.count()));
         Receipts receipts = new Receipts(lease.publisher().stream(), upload.count());
         receipts.publish(lease.publisher(), upload);
         HadronException failure = receipts.failure();
         if (failure == null) {
-            return Answer.json(receipts.json()).unbuffered();
+            return HttpAnswer.json(receipts.rows()).unbuffered();
         }
         if (failure instanceof HadronException.NotFound
                 || failure instanceof HadronException.Unauthorized) {
@@ -169,7 +169,7 @@ public final class PublishRoutes {
         return receipts.failedAnswer(upload);
     }
 
-    private Answer commit(Request request, String stream, Upload upload) {
+    private HttpAnswer<List<ReceiptRow>> commit(Request request, String stream, Upload upload) {
         long buffer =
                 Math.min(TRANSACTION_BUFFER, 2 * upload.heapBytes()) - upload.paidBatchBytes();
         charge(request, Math.max(0, buffer) + TRANSACTION_RECORD_BYTES * upload.count());
@@ -184,10 +184,10 @@ public final class PublishRoutes {
                                             transaction.publish(stream, event);
                                             return true;
                                         }));
-        return Answer.json(
-                        LazyJson.array(
+        return HttpAnswer.json(
+                        LazyJson.list(
                                 upload.count(),
-                                i -> ReceiptJson.of(committed.receipts().get(i), committed)))
+                                i -> ReceiptRow.of(committed.receipts().get(i), committed.id())))
                 .unbuffered();
     }
 }

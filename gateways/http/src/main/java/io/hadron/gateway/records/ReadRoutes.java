@@ -3,8 +3,8 @@ package io.hadron.gateway.records;
 import io.hadron.client.StartAt;
 import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.ApiFailure;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -13,6 +13,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.RecordCopy;
 import io.hadron.operations.data.RecordFilter;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.page.Cursor;
 import io.hadron.operations.page.Effort;
@@ -117,10 +118,10 @@ public final class ReadRoutes {
                         .answerHeader(
                                 "Hadron-Expired",
                                 "The wanted offsets that were already deleted, if any.")
-                        .handle(this::answer));
+                        .answersList(RecordPreview.class, this::answer));
     }
 
-    private Answer answer(Request request) throws InterruptedException {
+    private HttpAnswer<List<RecordPreview>> answer(Request request) throws InterruptedException {
         int partitions =
                 request.admin().metadata(List.of(request.stream())).getFirst().partitions().size();
         return turns.run(
@@ -147,14 +148,14 @@ public final class ReadRoutes {
                 Objects.requireNonNullElse(request.find(PREVIEW), RecordCopy.WHOLE));
     }
 
-    private Answer read(Request request) {
+    private HttpAnswer<List<RecordPreview>> read(Request request) {
         Page page = search(request, selection(request, StartAt.first(), request.get(CURSOR)));
         RecordJson form = RecordJson.forWriting(request.get(JSON_VALUES));
-        Answer answer =
-                Answer.json(
-                                LazyJson.array(
+        HttpAnswer<List<RecordPreview>> answer =
+                HttpAnswer.json(
+                                LazyJson.list(
                                         page.records().size(),
-                                        i -> page.records().get(i).json(form)))
+                                        i -> page.records().get(i).row(form)))
                         .unbuffered();
         Page.Progress progress = page.progress();
         answer.header("Hadron-Scanned", Long.toString(progress.scanned()))
@@ -203,7 +204,7 @@ public final class ReadRoutes {
         }
     }
 
-    private Answer follow(Request request) {
+    private HttpAnswer<List<RecordPreview>> follow(Request request) {
         if (request.has(LAST)) {
             throw OperationFailure.usage(
                     "an event stream does not take last",
@@ -238,7 +239,7 @@ public final class ReadRoutes {
         });
         request.charge(fixedBytes);
         follower.open();
-        return Answer.events(feed);
+        return HttpAnswer.events(feed);
     }
 
     private static ApiFailure noRoom(String message) {

@@ -1,19 +1,17 @@
 package io.hadron.gateway.records;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.Receipt;
 import io.hadron.client.ReceiptCallback;
 import io.hadron.client.internal.publish.Burst;
-import io.hadron.gateway.route.Answer;
-import io.hadron.operations.Json;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.operations.LazyJson;
-import io.hadron.operations.data.ReceiptJson;
+import io.hadron.operations.data.ReceiptRow;
 import io.hadron.proto.ErrorCode;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -136,25 +134,21 @@ final class Receipts {
     }
 
     /** Returns one item for each record: its receipt, or null. */
-    JsonNode json() {
-        return LazyJson.array(
-                offsets.length,
-                i ->
-                        confirmed.get(i)
-                                ? ReceiptJson.of(
-                                        new Receipt(
-                                                stream,
-                                                partitions[i],
-                                                offsets[i],
-                                                duplicates.get(i)))
-                                : NullNode.getInstance());
+    List<@Nullable ReceiptRow> rows() {
+        return LazyJson.list(offsets.length, this::row);
+    }
+
+    private @Nullable ReceiptRow row(int i) {
+        return confirmed.get(i)
+                ? new ReceiptRow(stream, partitions[i], offsets[i], duplicates.get(i), null)
+                : null;
     }
 
     /**
      * Answers with the failure and all receipts. DEFINITE would tell the caller that repeating the
      * whole request is safe.
      */
-    Answer failedAnswer(Upload upload) {
+    HttpAnswer<List<ReceiptRow>> failedAnswer(Upload upload) {
         Fault fault = Objects.requireNonNull(failure).fault();
         String rest =
                 inDoubt
@@ -172,8 +166,7 @@ final class Receipts {
                                         ? HadronException.Outcome.UNKNOWN
                                         : HadronException.Outcome.DEFINITE)
                         .withAdvice((advice + rest).strip());
-        return Answer.failure(
-                        HadronException.of(told, failure), Json.object().set("receipts", json()))
+        return HttpAnswer.<List<ReceiptRow>>failure(HadronException.of(told, failure), rows())
                 .unbuffered();
     }
 }

@@ -1,9 +1,9 @@
 package io.hadron.gateway.records;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.gateway.route.EventFeed;
 import io.hadron.gateway.route.EventStream;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.page.Follower;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class RecordFeed implements EventFeed {
     }
 
     private boolean sendNext(EventStream out, Duration wait) throws IOException {
-        JsonNode record = follower.poll(wait, form);
+        RecordPreview record = follower.poll(wait, form);
         if (record != null) {
             id = follower.cursor().text();
             out.data(id, record);

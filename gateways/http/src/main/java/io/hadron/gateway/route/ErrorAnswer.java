@@ -1,27 +1,27 @@
 package io.hadron.gateway.route;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
-import io.hadron.operations.ErrorJson;
+import io.hadron.operations.ErrorDetails;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.ProblemRow;
 import io.hadron.proto.ErrorCode;
 import io.hadron.server.gateway.BodyRefused;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The status, the body and the headers for a failure. */
-record ErrorAnswer(int status, ObjectNode json, Map<String, String> headers) {
+record ErrorAnswer(int status, ErrorDetails details, Map<String, String> headers) {
     private static final Logger LOG = LoggerFactory.getLogger(ErrorAnswer.class);
 
     static ErrorAnswer of(Throwable failure) {
@@ -29,8 +29,8 @@ record ErrorAnswer(int status, ObjectNode json, Map<String, String> headers) {
         return switch (failure) {
             case ApiFailure own -> of(own);
             case HadronException remote ->
-                    of(status(remote), ErrorJson.of(remote), remote.fault().retryAfter());
-            case OperationFailure own -> of(status(own), ErrorJson.of(own), Duration.ZERO);
+                    of(status(remote), ErrorDetails.of(remote), remote.fault().retryAfter());
+            case OperationFailure own -> of(status(own), ErrorDetails.of(own), Duration.ZERO);
             case BodyRefused body -> of(refusal(body));
             case CompletionException _, ExecutionException _, UncheckedIOException _
                     when cause != null ->
@@ -56,20 +56,22 @@ record ErrorAnswer(int status, ObjectNode json, Map<String, String> headers) {
     }
 
     private static ErrorAnswer of(ApiFailure failure) {
-        ObjectNode json =
-                ErrorJson.of(
-                        OperationFailure.failed(
-                                String.valueOf(failure.getMessage()), failure.advice()));
-        json.withObjectProperty("error").put("code", failure.code());
-        ErrorAnswer answer = of(failure.status(), json, Duration.ZERO);
+        ErrorDetails details =
+                new ErrorDetails(
+                        failure.code(),
+                        String.valueOf(failure.getMessage()),
+                        failure.advice(),
+                        HadronException.Outcome.DEFINITE,
+                        List.of());
+        ErrorAnswer answer = of(failure.status(), details, Duration.ZERO);
         answer.headers.putAll(failure.headers());
         return answer;
     }
 
-    private static ErrorAnswer of(int status, ObjectNode json, Duration retryAfter) {
+    private static ErrorAnswer of(int status, ErrorDetails details, Duration retryAfter) {
         Map<String, String> headers = new LinkedHashMap<>();
         // Some HTTP clients repeat any request on Retry-After, which could duplicate records.
-        boolean definite = json.at("/error/outcome").asText().equals("DEFINITE");
+        boolean definite = details.outcome() == HadronException.Outcome.DEFINITE;
         if (status == 429 || (status == 503 && definite)) {
             headers.put(
                     "Retry-After",
@@ -77,7 +79,7 @@ record ErrorAnswer(int status, ObjectNode json, Map<String, String> headers) {
         } else if (status == 401) {
             headers.put("WWW-Authenticate", "Bearer");
         }
-        return new ErrorAnswer(status, json, headers);
+        return new ErrorAnswer(status, details, headers);
     }
 
     private static RuntimeException refusal(BodyRefused body) {
@@ -144,23 +146,23 @@ record ErrorAnswer(int status, ObjectNode json, Map<String, String> headers) {
         };
     }
 
-    /**
-     * Returns the body with advice for HTTP, and with more fields. A field {@code error} among them
-     * amends the error.
-     */
-    ObjectNode body(Wording wording, @Nullable Route route, ObjectNode more) {
-        ObjectNode error = json.withObjectProperty("error").deepCopy();
-        if (more.get("error") instanceof ObjectNode amended) {
-            error.setAll(amended);
-        }
-        error.put("message", wording.message(error.path("message").asText(), route));
-        Stream.concat(
-                        Stream.of(error),
-                        error.path("problems").valueStream().map(ObjectNode.class::cast))
-                .forEach(part ->
-                        part.put("advice", wording.advice(part.path("advice").asText(), route)));
-        ObjectNode body = Json.object().putNull("error");
-        body.setAll(more);
-        return body.set("error", error);
+    /** Returns the body in the given form, with advice for HTTP. */
+    FailureBody body(
+            Wording wording, @Nullable Route route, Function<ErrorDetails, FailureBody> form) {
+        FailureBody body = form.apply(details);
+        ErrorDetails error = body.error();
+        List<ProblemRow> problems =
+                error.problems().stream()
+                        .map(problem -> problem.withAdvice(wording.advice(problem.advice(), route)))
+                        .toList();
+        return new FailureBody(
+                new ErrorDetails(
+                        error.code(),
+                        wording.message(error.message(), route),
+                        wording.advice(error.advice(), route),
+                        error.outcome(),
+                        problems),
+                body.result(),
+                body.receipts());
     }
 }

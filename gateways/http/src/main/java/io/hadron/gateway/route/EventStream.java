@@ -1,6 +1,5 @@
 package io.hadron.gateway.route;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.HadronException;
 import io.hadron.operations.Json;
 import io.hadron.server.gateway.HttpExchange;
@@ -34,7 +33,7 @@ public final class EventStream {
         out.write('\n');
     }
 
-    public void data(@Nullable String id, JsonNode json) throws IOException {
+    public void data(@Nullable String id, Object json) throws IOException {
         checkCaller.run();
         if (id != null) {
             line("id", id);
@@ -42,7 +41,7 @@ public final class EventStream {
         finish(json);
     }
 
-    public void event(String name, JsonNode json) throws IOException {
+    public void event(String name, Object json) throws IOException {
         line("event", name);
         finish(json);
     }
@@ -52,7 +51,7 @@ public final class EventStream {
         out.write('\n');
     }
 
-    private void finish(JsonNode json) throws IOException {
+    private void finish(Object json) throws IOException {
         write("data: ");
         Json.write(json, out);
         write("\n\n");
@@ -67,7 +66,7 @@ public final class EventStream {
     }
 
     /** Sends the events of a feed until it ends or fails, or the client leaves. */
-    void run(EventFeed feed, LongSupplier nanoClock, Function<Exception, JsonNode> describe)
+    void run(EventFeed feed, LongSupplier nanoClock, Function<Exception, FailureBody> describe)
             throws IOException {
         long commented = nanoClock.getAsLong();
         try {

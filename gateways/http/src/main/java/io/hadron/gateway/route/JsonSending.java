@@ -1,6 +1,5 @@
 package io.hadron.gateway.route;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.operations.Json;
 import io.hadron.server.gateway.HttpExchange;
 import java.io.IOException;
@@ -18,14 +17,14 @@ final class JsonSending {
     private boolean begun;
     private boolean complete;
 
-    JsonSending(HttpExchange exchange, Answer answer) {
+    JsonSending(HttpExchange exchange, HttpAnswer<?> answer) {
         this.exchange = exchange;
         this.status = answer.status();
         this.headers =
                 BrowserGuard.protect(answer.header("Content-Type", "application/json").headers());
     }
 
-    void send(JsonNode json) throws IOException {
+    void send(Object json) throws IOException {
         OutputStream out = new PartStream(PART_BYTES, this::sendPart);
         Json.write(json, out);
         out.write('\n');

@@ -1,10 +1,9 @@
 package io.hadron.gateway.route;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
+import io.hadron.operations.ErrorDetails;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,33 +44,33 @@ final class Rendering {
     }
 
     /** Returns an answer of bytes or of events. */
-    Answer render(Answer answer) throws IOException {
-        Answer result;
+    HttpAnswer<?> render(HttpAnswer<?> answer) throws IOException {
+        HttpAnswer<?> result;
         try {
             result = content(answer);
             result.headers().addAll(answer.headers());
         } catch (ApiFailure noRoom) {
-            result = failure(lost(noRoom), Json.object(), Room.FREE);
+            result = failure(lost(noRoom), FailureBody::of, Room.FREE);
         }
         return notes.isEmpty()
                 ? result
                 : result.header("Hadron-Notes", notes.header(note -> wording.advice(note, route)));
     }
 
-    private Answer content(Answer answer) throws IOException {
+    private HttpAnswer<?> content(HttpAnswer<?> answer) throws IOException {
         Room room = answer.isUnbuffered() ? Room.NONE : Room.CHARGED;
         return switch (answer.content()) {
-            case Answer.Tree(JsonNode json) -> json(json, room).status(answer.status());
-            case Answer.Reported(JsonNode json, Report<?> report) -> report(json, report);
-            case Answer.Failed(Throwable failure, ObjectNode more) -> failure(failure, more, room);
-            case Answer.Unbuffered json -> new Answer(json).status(answer.status());
-            case Answer.Events events -> new Answer(events);
-            case Answer.Bytes bytes -> {
+            case HttpAnswer.Value(Object json) -> json(json, room).status(answer.status());
+            case HttpAnswer.Reported(Report<?> report) -> report(report);
+            case HttpAnswer.Failed(Throwable failure, var form) -> failure(failure, form, room);
+            case HttpAnswer.Unbuffered json -> new HttpAnswer<>(json).status(answer.status());
+            case HttpAnswer.Events events -> new HttpAnswer<>(events);
+            case HttpAnswer.Bytes bytes -> {
                 // The console's files are shared between requests.
                 if (route != null && bytes.needsRoom()) {
                     bytes.parts().forEach(part -> charges.answer(part.length));
                 }
-                yield new Answer(bytes).status(answer.status());
+                yield new HttpAnswer<>(bytes).status(answer.status());
             }
         };
     }
@@ -91,44 +91,54 @@ final class Rendering {
                                 .withAdvice("Check its effect before you repeat it."));
     }
 
-    private Answer report(JsonNode json, Report<?> report) throws IOException {
+    private HttpAnswer<?> report(Report<?> report) throws IOException {
         report.notes().forEach(notes::add);
+        Object json = report.json();
         FailureKind shortfall = report.shortfall();
         if (shortfall == null) {
             return json(json, Room.CHARGED);
         }
-        ObjectNode more = Json.object().set("result", json);
+
         RuntimeException failure = report.failure();
-        if (failure == null) {
-            if (isReading()) {
-                return json(json, Room.CHARGED).header("Hadron-Shortfall", shortfall.name());
-            }
-            failure =
-                    new OperationFailure(
-                            shortfall,
-                            "the request has succeeded only in part",
-                            report.notes().isEmpty()
-                                    ? "See the field result."
-                                    : report.notes().getLast());
-            more.putObject("error").put("outcome", HadronException.Outcome.UNKNOWN.name());
+        HttpAnswer<?> answer;
+        if (failure != null) {
+            answer = failure(failure, error -> new FailureBody(error, json, null), Room.CHARGED);
+        } else if (isReading()) {
+            answer = json(json, Room.CHARGED);
+        } else {
+            String advice =
+                    report.notes().isEmpty() ? "See the field result." : report.notes().getLast();
+            answer =
+                    failure(
+                            new OperationFailure(
+                                    shortfall, "the request has succeeded only in part", advice),
+                            error ->
+                                    new FailureBody(
+                                            error.withOutcome(HadronException.Outcome.UNKNOWN),
+                                            json,
+                                            null),
+                            Room.CHARGED);
         }
-        return failure(failure, more, Room.CHARGED).header("Hadron-Shortfall", shortfall.name());
+        return answer.header("Hadron-Shortfall", shortfall.name());
     }
 
-    private Answer failure(Throwable failure, ObjectNode more, Room room) throws IOException {
+    private HttpAnswer<?> failure(
+            Throwable failure, Function<ErrorDetails, FailureBody> form, Room room)
+            throws IOException {
         ErrorAnswer error = ErrorAnswer.of(failure);
-        Answer answer = json(error.body(wording, route, more), room).status(error.status());
+        FailureBody body = error.body(wording, route, form);
+        HttpAnswer<?> answer = json(body, room).status(error.status());
         error.headers().forEach(answer::header);
-        if (!more.isEmpty()) {
+        if (body.isPartial()) {
             // A part has taken effect, so no library may repeat the request by itself.
             answer.headers().removeIf(header -> header.getKey().equals("Retry-After"));
         }
         return answer;
     }
 
-    private Answer json(JsonNode json, Room room) throws IOException {
+    private HttpAnswer<?> json(Object json, Room room) throws IOException {
         if (room == Room.NONE) {
-            return new Answer(new Answer.Unbuffered(json));
+            return new HttpAnswer<>(new HttpAnswer.Unbuffered(json));
         }
         List<byte[]> parts = new ArrayList<>();
         OutputStream out =
@@ -150,6 +160,6 @@ final class Rendering {
         }
         out.write('\n');
         out.flush();
-        return new Answer(new Answer.Bytes("application/json", parts, false));
+        return new HttpAnswer<>(new HttpAnswer.Bytes("application/json", parts, false));
     }
 }

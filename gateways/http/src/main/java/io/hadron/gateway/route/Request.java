@@ -153,6 +153,11 @@ public final class Request implements Call {
         }
     }
 
+    /** Fills a record from the body, as {@link Json#read} does. */
+    public <R extends Record> R json(Class<R> type) {
+        return Json.read(json(), type);
+    }
+
     /** Parses the body. A failure does not quote it, since it may hold a password. */
     public JsonNode json() {
         String text = text();
@@ -233,6 +238,11 @@ public final class Request implements Call {
     @Override
     public ZoneId zone() {
         return ZoneOffset.UTC;
+    }
+
+    @Override
+    public String zoneReason() {
+        return "since times without a zone are UTC";
     }
 
     /** Adds a text to the header {@code Hadron-Notes}. */

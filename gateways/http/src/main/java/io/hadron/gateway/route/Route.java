@@ -1,5 +1,6 @@
 package io.hadron.gateway.route;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One row of the table from which the router and the OpenAPI document are made.
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
  * @param path the part after {@link #PREFIX}, with variables in braces
  * @param commands the commands that the route stands for, such as {@code group list}
  * @param bodies descriptions of the request's body, by media type
+ * @param bodyType null unless the route takes JSON
+ * @param answerTypes the forms of its JSON; empty = it answers none
  * @param otherAnswers media types of answers besides JSON
  * @param answerHeaders descriptions by name
  */
@@ -26,11 +30,13 @@ public record Route(
         List<String> commands,
         List<Param<?>> params,
         Map<String, String> bodies,
+        @Nullable JsonType bodyType,
         int maxBodyBytes,
+        List<JsonType> answerTypes,
         List<String> otherAnswers,
         Map<String, String> answerHeaders,
         Set<Trait> traits,
-        Handler handler) {
+        Answering<?> handler) {
 
     public static final String PREFIX = "/api/v1";
     public static final int MAX_BODY_BYTES = 8 << 20;
@@ -44,6 +50,11 @@ public record Route(
     }
 
     /** Runs on a virtual thread, and may block. */
+    public interface Answering<T> {
+        HttpAnswer<? extends T> answer(Request request) throws Exception;
+    }
+
+    /** A handler that declares no type. */
     public interface Handler {
         Answer answer(Request request) throws Exception;
     }
@@ -110,6 +121,7 @@ public record Route(
         private final List<String> otherAnswers = new ArrayList<>();
         private final Map<String, String> answerHeaders = new LinkedHashMap<>();
         private final Set<Trait> traits = new HashSet<>();
+        private @Nullable JsonType bodyType;
         private int maxBodyBytes = MAX_BODY_BYTES;
 
         private Builder(String method, String path, String summary) {
@@ -132,6 +144,25 @@ public record Route(
         public Builder body(String mediaType, String description) {
             bodies.put(mediaType, description);
             return this;
+        }
+
+        /** Takes JSON of this form. */
+        public Builder body(Class<?> type, String description) {
+            return jsonBody(JsonType.of(type, false), description);
+        }
+
+        public Builder listBody(Class<?> item, String description) {
+            return jsonBody(JsonType.of(item, true), description);
+        }
+
+        /** Takes the spec of a kind of document, as JSON. */
+        public Builder specBody(String kind, String description) {
+            return jsonBody(new JsonType(JsonNode.class, kind + "Spec", false), description);
+        }
+
+        private Builder jsonBody(JsonType type, String description) {
+            bodyType = type;
+            return body("application/json", description);
         }
 
         public Builder maxBody(int bytes) {
@@ -178,6 +209,30 @@ public record Route(
         }
 
         public Route handle(Handler handler) {
+            return build(
+                    request -> (HttpAnswer<?>) handler.answer(request),
+                    JsonType.of(JsonNode.class, false));
+        }
+
+        public <T> Route answers(Class<T> type, Answering<T> handler) {
+            return build(handler, JsonType.of(type, false));
+        }
+
+        public <T> Route answersList(Class<T> row, Answering<List<T>> handler) {
+            return build(handler, JsonType.of(row, true));
+        }
+
+        /** For a route whose parameters choose the form. The compiler cannot check these two. */
+        public Route answersOneOrList(Class<?> one, Class<?> row, Answering<Object> handler) {
+            return build(handler, JsonType.of(one, false), JsonType.of(row, true));
+        }
+
+        /** For a redirect, or a stream of events. */
+        public Route answersNoJson(Answering<Void> handler) {
+            return build(handler);
+        }
+
+        private Route build(Answering<?> handler, JsonType... answerTypes) {
             return new Route(
                     method,
                     path,
@@ -185,7 +240,9 @@ public record Route(
                     List.copyOf(commands),
                     List.copyOf(params),
                     Collections.unmodifiableMap(bodies),
+                    bodyType,
                     maxBodyBytes,
+                    List.of(answerTypes),
                     List.copyOf(otherAnswers),
                     Collections.unmodifiableMap(answerHeaders),
                     Set.copyOf(traits),

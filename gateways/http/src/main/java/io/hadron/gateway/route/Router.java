@@ -1,9 +1,7 @@
 package io.hadron.gateway.route;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.HadronException;
 import io.hadron.gateway.caller.Caller;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Suggestions;
 import io.hadron.server.config.ServerConfig;
@@ -31,7 +29,7 @@ public final class Router {
 
     /** Answers the requests outside {@code /api}. */
     public interface Pages {
-        Answer answer(HttpExchange exchange) throws IOException;
+        HttpAnswer<?> answer(HttpExchange exchange) throws IOException;
     }
 
     public Router(
@@ -70,7 +68,7 @@ public final class Router {
                 BrowserGuard.checkSite(exchange);
             }
         } catch (RuntimeException e) {
-            send(exchange, unrouted.render(Answer.failure(e, Json.object())));
+            send(exchange, unrouted.render(HttpAnswer.failure(e)));
             return;
         }
         serve(new Request(exchange, route, target, authenticate, charges), target);
@@ -79,8 +77,8 @@ public final class Router {
     private void serve(Request request, Target target) throws IOException {
         boolean delivered = false;
         try {
-            Answer answer = answer(request, target);
-            if (answer.content() instanceof Answer.Events(EventFeed feed)) {
+            HttpAnswer<?> answer = answer(request, target);
+            if (answer.content() instanceof HttpAnswer.Events(EventFeed feed)) {
                 follow(request, answer, feed);
             } else {
                 send(request.exchange(), answer);
@@ -91,7 +89,7 @@ public final class Router {
         }
     }
 
-    private Answer answer(Request request, Target target) throws IOException {
+    private HttpAnswer<?> answer(Request request, Target target) throws IOException {
         Route route = request.route();
         Rendering rendering = new Rendering(wording, route, request.charges(), request.notes());
         try {
@@ -107,11 +105,12 @@ public final class Router {
                     e instanceof HadronException.NotFound missing && !request.subjects().isEmpty()
                             ? explain(request, missing)
                             : e;
-            return rendering.render(Answer.failure(failure, Json.object()));
+            return rendering.render(HttpAnswer.failure(failure));
         }
     }
 
-    private Answer inTurn(Request request, String caller, Rendering rendering) throws Exception {
+    private HttpAnswer<?> inTurn(Request request, String caller, Rendering rendering)
+            throws Exception {
         Route route = request.route();
         String key = caller + " " + request.exchange().target();
         // The body is read first, so that a slow sender holds no turn.
@@ -121,7 +120,7 @@ public final class Router {
                         : request.body().length <= Turns.SMALL_BYTES;
         try (Turns.Turn _ = turns.take(request.exchange().team(), route.path(), small)) {
             requireOpen(request);
-            Answer answer = rendering.render(route.handler().answer(request));
+            HttpAnswer<?> answer = rendering.render(route.handler().answer(request));
             turns.answered(key, request.charges().answered());
             return answer;
         }
@@ -155,7 +154,7 @@ public final class Router {
         }
     }
 
-    private void follow(Request request, Answer answer, EventFeed feed) throws IOException {
+    private void follow(Request request, HttpAnswer<?> answer, EventFeed feed) throws IOException {
         HttpExchange exchange = request.exchange();
         try (feed) {
             // Without the second header, nginx holds events back until its buffer is full.
@@ -169,17 +168,17 @@ public final class Router {
                                 System::nanoTime,
                                 failure ->
                                         ErrorAnswer.of(failure)
-                                                .body(wording, request.route(), Json.object()));
+                                                .body(wording, request.route(), FailureBody::of));
             }
         }
     }
 
-    private static void send(HttpExchange exchange, Answer answer) throws IOException {
-        if (answer.content() instanceof Answer.Unbuffered(JsonNode json)) {
+    private static void send(HttpExchange exchange, HttpAnswer<?> answer) throws IOException {
+        if (answer.content() instanceof HttpAnswer.Unbuffered(Object json)) {
             new JsonSending(exchange, answer).send(json);
             return;
         }
-        Answer.Bytes body = (Answer.Bytes) answer.content();
+        HttpAnswer.Bytes body = (HttpAnswer.Bytes) answer.content();
         var headers = BrowserGuard.protect(answer.header("Content-Type", body.type()).headers());
         if (body.parts().size() == 1) {
             exchange.respond(answer.status(), headers, body.parts().getFirst());

@@ -14,8 +14,8 @@ final class WebhookHandshake {
                 && exchange.header("WebHook-Request-Origin") != null;
     }
 
-    static Answer consent() {
-        return Answer.shared("text/plain", new byte[0])
+    static HttpAnswer<?> consent() {
+        return HttpAnswer.shared("text/plain", new byte[0])
                 .header("Allow", "GET, HEAD, POST")
                 .header("WebHook-Allowed-Origin", "*")
                 .header("WebHook-Allowed-Rate", "*");

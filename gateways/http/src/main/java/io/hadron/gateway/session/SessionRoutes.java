@@ -15,7 +15,6 @@ import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.Report;
 import io.hadron.operations.access.AccessJson;
 import io.hadron.operations.access.AccessOperations;
 import io.hadron.server.config.HostPort;
@@ -164,7 +163,7 @@ public final class SessionRoutes {
     /** Succeeds without a session too, so that a browser can drop an old cookie. */
     private Answer logout(Request request) {
         Caller caller = signedIn(request);
-        Report<ObjectNode> ended =
+        var ended =
                 caller == null || caller.isAnonymous()
                         ? AccessOperations.report(
                                 "anonymous", new Revocation(List.of(), Duration.ZERO))

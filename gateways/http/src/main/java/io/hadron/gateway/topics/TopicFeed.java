@@ -6,7 +6,7 @@ import io.hadron.client.TopicMessage;
 import io.hadron.gateway.route.EventFeed;
 import io.hadron.gateway.route.EventStream;
 import io.hadron.operations.data.RecordJson;
-import io.hadron.operations.topic.TopicJson;
+import io.hadron.operations.topic.TopicRow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +63,7 @@ final class TopicFeed implements EventFeed {
         if (message == null) {
             return !subscription.await(Duration.ZERO);
         }
-        out.data(null, TopicJson.of(message, form));
+        out.data(null, TopicRow.of(message, form));
         written();
         return --left > 0;
     }

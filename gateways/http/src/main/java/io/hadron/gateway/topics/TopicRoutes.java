@@ -5,13 +5,12 @@ import io.hadron.client.TopicMessage;
 import io.hadron.gateway.records.ReadBuffers;
 import io.hadron.gateway.records.ReadRoutes;
 import io.hadron.gateway.records.Upload;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
-import io.hadron.operations.Json;
 import io.hadron.operations.data.RecordJson;
-import io.hadron.operations.topic.TopicJson;
+import io.hadron.operations.topic.TopicRow;
 import io.hadron.server.gateway.MemoryBudget;
 import java.util.List;
 import java.util.Objects;
@@ -43,20 +42,20 @@ public final class TopicRoutes {
                                         "/topics/{topic}",
                                         "Publishes a message to the present listeners."))
                         .command("topic pub")
-                        .handle(TopicRoutes::publish),
+                        .answers(TopicReceipt.class, TopicRoutes::publish),
                 withMessage(
                                 Route.post(
                                         "/topics/{topic}/request",
                                         "Sends a request, and returns its reply."))
                         .command("topic request")
-                        .handle(TopicRoutes::request),
+                        .answers(TopicRow.class, TopicRoutes::request),
                 Route.get(
                                 "/topics/{topic}",
                                 "Streams the messages of a topic or a pattern as server-sent events.")
                         .command("topic sub")
                         .params(QUEUE, COUNT, ReadRoutes.JSON_VALUES)
                         .alsoAnswers("text/event-stream")
-                        .handle(this::listen));
+                        .answersNoJson(this::listen));
     }
 
     private static Route.Builder withMessage(Route.Builder route) {
@@ -65,13 +64,13 @@ public final class TopicRoutes {
                 .maxBody(MAX_BODY_BYTES);
     }
 
-    private static Answer publish(Request request) {
+    private static HttpAnswer<TopicReceipt> publish(Request request) {
         String topic = request.path("topic");
         request.client().topics().send(topic, new Upload(request, request::charge).single());
-        return Answer.json(Json.object().put("topic", topic).put("published", 1));
+        return HttpAnswer.json(new TopicReceipt(topic, 1));
     }
 
-    private static Answer request(Request request) {
+    private static HttpAnswer<TopicRow> request(Request request) {
 
         Event event = new Upload(request, request::charge).single();
         CompletableFuture<TopicMessage> reply =
@@ -79,17 +78,17 @@ public final class TopicRoutes {
                         .topics()
                         .requestAsync(request.path("topic"), event, request.timeout());
         request.exchange().onClose(() -> reply.cancel(false));
-        return Answer.json(TopicJson.of(reply.join(), RecordJson.forWriting(false)));
+        return HttpAnswer.json(TopicRow.of(reply.join(), RecordJson.forWriting(false)));
     }
 
-    private Answer listen(Request request) {
+    private HttpAnswer<Void> listen(Request request) {
         request.charge(LISTENER_BYTES);
         ReadBuffers memory =
                 ReadBuffers.ofEventStream(budget.open(request.exchange().team()), BACKLOG_BYTES);
         request.afterAnswer(_ -> memory.close());
         // A member of a queue takes messages from the others, and HEAD would throw them away.
         String queue = request.exchange().method().equals("HEAD") ? null : request.find(QUEUE);
-        return Answer.events(
+        return HttpAnswer.events(
                 new TopicFeed(
                         handler ->
                                 request.client()

@@ -1,6 +1,5 @@
 package io.hadron.gateway.work;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -107,9 +106,9 @@ final class ForwardedSettlements implements AutoCloseable {
                     Settlement.parseAll(
                             String.valueOf(request.valueText()),
                             bytes -> charged.set(charge(bytes)));
-            List<ObjectNode> results =
+            List<SettleResult> results =
                     settling.here(String.valueOf(request.keyText()), settlements);
-            var _ = claim.reply(Event.record(null, Json.compact(Json.array().addAll(results))));
+            var _ = claim.reply(Event.record(null, Json.compact(results)));
         } catch (RuntimeException e) {
             if (e instanceof ApiFailure refusal && refusal.status() == 429) {
                 claim.release();

@@ -101,7 +101,7 @@ final class Pullers implements AutoCloseable {
     }
 
     /** Returns the caller's puller, and opens it if there is none. The caller releases it. */
-    <T> Shared<T> acquire(Caller caller, Source<T> source) {
+    <T> Shared<T> acquire(Caller caller, Source<T, ?> source) {
         Key key = new Key(caller.client(), source.name(), source.worker());
         Shared<T> fresh;
         synchronized (this) {

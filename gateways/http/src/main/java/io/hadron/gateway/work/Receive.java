@@ -1,9 +1,7 @@
 package io.hadron.gateway.work;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
-import io.hadron.client.internal.pipeline.TaskClaim;
 import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.control.share.Team;
@@ -22,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** One receive. An attempt begins only when its answer has memory, a ticket and an open socket. */
-final class Receive<T> {
+final class Receive<T, R extends Received<R>> {
     private static final Duration TAKE_TIME = Duration.ofSeconds(20);
 
     /** Offers that a seek or a pause has withdrawn must not use up a short wait. */
@@ -37,7 +35,7 @@ final class Receive<T> {
     private static final long LARGEST_JSON = 14 << 20;
 
     private final Request request;
-    private final Source<T> source;
+    private final Source<T, R> source;
     private final Pullers.Shared<T> puller;
     private final Tickets tickets;
     private final Team team;
@@ -47,7 +45,7 @@ final class Receive<T> {
 
     Receive(
             Request request,
-            Source<T> source,
+            Source<T, R> source,
             Pullers.Shared<T> puller,
             Tickets tickets,
             Duration lease) {
@@ -59,7 +57,7 @@ final class Receive<T> {
         this.lease = lease;
     }
 
-    List<ObjectNode> await(int max, Duration wait) {
+    List<R> await(int max, Duration wait) {
         long endNanos = System.nanoTime() + wait.toNanos();
         CompletableFuture<Void> gone = new CompletableFuture<>();
         request.exchange().onClose(() -> gone.complete(null));
@@ -75,7 +73,7 @@ final class Receive<T> {
                     return List.of();
                 }
                 request.caller().check();
-                List<ObjectNode> items = take(offers, render(offers));
+                List<R> items = take(offers, render(offers));
                 if (!items.isEmpty() || System.nanoTime() - endNanos > GRACE_NANOS) {
                     return items;
                 }
@@ -97,9 +95,9 @@ final class Receive<T> {
         }
     }
 
-    private List<ObjectNode> render(List<Offer<T>> offers) {
+    private List<R> render(List<Offer<T>> offers) {
         chargeUpTo(offers.stream().mapToLong(offer -> offer.bytes() + ITEM_BYTES).sum());
-        List<ObjectNode> items = new ArrayList<>();
+        List<R> items = new ArrayList<>();
         long answerBytes = 0;
         for (Offer<T> offer : offers) {
             items.add(json(offer));
@@ -113,7 +111,7 @@ final class Receive<T> {
         return items;
     }
 
-    private ObjectNode json(Offer<T> offer) {
+    private R json(Offer<T> offer) {
         try {
             if (offer.bytes() <= LARGEST_ITEM) {
                 return source.json().apply(offer);
@@ -133,7 +131,7 @@ final class Receive<T> {
         }
     }
 
-    private static long sizeOf(ObjectNode item) {
+    private static long sizeOf(Object item) {
         var counter =
                 new OutputStream() {
                     long bytes;
@@ -167,8 +165,8 @@ final class Receive<T> {
     }
 
     /** Begins the attempts, and returns the items that are still due, with their tickets. */
-    private List<ObjectNode> take(List<Offer<T>> offers, List<ObjectNode> items) {
-        List<ObjectNode> taken = new ArrayList<>();
+    private List<R> take(List<Offer<T>> offers, List<R> items) {
+        List<R> taken = new ArrayList<>();
         int places = tickets.reserve(team, offers.size());
         try {
             List<CompletableFuture<Claim>> claims =
@@ -177,19 +175,15 @@ final class Receive<T> {
             for (int i = 0; i < places; i++) {
                 CompletableFuture<Claim> claim = claims.get(i);
                 if (claim.state() == Future.State.SUCCESS) {
-                    String taskKey = Json.text(items.get(i), "idempotencyKey");
+                    R item = items.get(i);
                     issued.add(
                             tickets.issue(
                                     request.caller().id(),
                                     team,
                                     claim.resultNow(),
-                                    taskKey,
+                                    item.taskKey(),
                                     puller));
-                    taken.add(items.get(i).put("ticket", issued.getLast().id()));
-                    if (claim.resultNow() instanceof TaskClaim task) {
-                        // The time of a task runs from its take, not from its arrival at this node.
-                        taken.getLast().put("deadline", task.standing().deadline().toString());
-                    }
+                    taken.add(item.taken(issued.getLast().id(), claim.resultNow()));
                 } else {
                     var _ = claim.thenAccept(Claim::release);
                 }

@@ -2,7 +2,6 @@ package io.hadron.gateway.work;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -43,15 +42,15 @@ final class Settling {
     private final Tickets tickets;
     private final Supplier<HadronClient> nodeClient;
 
-    private record Pending(Settlement settlement, CompletableFuture<ObjectNode> result) {
+    private record Pending(Settlement settlement, CompletableFuture<SettleResult> result) {
         String ticket() {
             return settlement.ticket();
         }
 
-        ObjectNode resultNow() {
+        SettleResult resultNow() {
             return result.isDone()
                     ? result.join()
-                    : Results.unknown(ticket(), "the verdict was not confirmed in time");
+                    : SettleResult.unknown(ticket(), "the verdict was not confirmed in time");
         }
     }
 
@@ -74,17 +73,18 @@ final class Settling {
             }
             for (int i = 0; i < items.size(); i++) {
                 Pending item = items.get(i);
-                boolean fits = item.ticket().equals(Json.text(results.path(i), "ticket"));
+                SettleResult result = Json.read(results.path(i), SettleResult.class);
                 item.result.complete(
-                        fits
-                                ? (ObjectNode) results.path(i)
-                                : Results.unknown(
+                        item.ticket().equals(result.ticket())
+                                ? result
+                                : SettleResult.unknown(
                                         item.ticket(), "node " + node + " gave no result"));
             }
         }
 
         void failed(HadronException error) {
-            items.forEach(item -> item.result.complete(Results.unanswered(item.ticket(), error)));
+            items.forEach(
+                    item -> item.result.complete(SettleResult.unanswered(item.ticket(), error)));
         }
     }
 
@@ -101,7 +101,7 @@ final class Settling {
     /**
      * Returns one result for each settlement, in their order. If it throws, nothing was settled.
      */
-    List<ObjectNode> anywhere(
+    List<SettleResult> anywhere(
             String caller, List<Settlement> settlements, TaskSettlements tasks, Duration timeout) {
         List<Pending> all =
                 settlements.stream()
@@ -127,7 +127,7 @@ final class Settling {
     }
 
     /** As {@link #anywhere}, for settlements that another node has forwarded. */
-    List<ObjectNode> here(String caller, List<Settlement> settlements) {
+    List<SettleResult> here(String caller, List<Settlement> settlements) {
         return results(
                 settlements.stream()
                         .map(each -> new Pending(each, tickets.settle(caller, each)))
@@ -135,7 +135,7 @@ final class Settling {
                 COMMIT_TIME);
     }
 
-    private static List<ObjectNode> results(List<Pending> all, Duration time) {
+    private static List<SettleResult> results(List<Pending> all, Duration time) {
         Futures.awaitAll(all.stream().map(Pending::result).toList(), time);
         return all.stream().map(Pending::resultNow).toList();
     }

@@ -1,6 +1,5 @@
 package io.hadron.gateway.work;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.ReadMemory;
@@ -11,10 +10,10 @@ import io.hadron.client.internal.Pulling;
 import io.hadron.client.internal.pipeline.TaskTicket;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
+import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.pipeline.TaskLines;
-import io.hadron.operations.schema.ObjectJson;
-import io.hadron.operations.topic.TopicJson;
+import io.hadron.operations.topic.TopicRow;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -24,19 +23,20 @@ import java.util.function.Function;
  * @param worker the name that a worker of a stage has given itself; empty = none
  * @param idle how long its puller stays without receives and tickets
  */
-record Source<T>(
+record Source<T, R>(
         String name,
         String worker,
         Duration idle,
         Function<HadronClient, Puller<T>> open,
-        Function<Offer<T>, ObjectNode> json) {
+        Function<Offer<T>, R> json) {
     /** An idle member holds no messages, and shows the findings that somebody polls. */
     private static final Duration MEMBER_IDLE = Duration.ofMinutes(1);
 
     /** An idle responder delays the answer NO_RESPONDER. */
     private static final Duration RESPONDER_IDLE = Duration.ofSeconds(1);
 
-    static Source<Message> group(ObjectRef group, boolean jsonValues, ReadMemory memory) {
+    static Source<Message, Received.Message> group(
+            ObjectRef group, boolean jsonValues, ReadMemory memory) {
         return new Source<>(
                 group.toString(),
                 "",
@@ -46,21 +46,24 @@ record Source<T>(
                                 client.subscription(streamOf(client, group)).group(group.name()),
                                 memory),
                 offer ->
-                        RecordJson.forWriting(jsonValues)
-                                .of(offer.content())
-                                .put("attempt", offer.attempt()));
+                        new Received.Message(
+                                RecordJson.forWriting(jsonValues)
+                                        .row(offer.content())
+                                        .withAttempt(offer.attempt()),
+                                ""));
     }
 
     /** Reads the document: the group's status would wait for the leaders of all partitions. */
     private static String streamOf(HadronClient client, ObjectRef group) {
         return group.namespace()
                 + "/"
-                + ObjectJson.of(client.admin().describe(group).object())
+                + RenderedYaml.read(client.admin().describe(group).object().yaml())
                         .at("/spec/stream")
                         .asText();
     }
 
-    static Source<StageTask> stage(TaskTicket.Stage stage, boolean jsonValues, ReadMemory memory) {
+    static Source<StageTask, Received.Task> stage(
+            TaskTicket.Stage stage, boolean jsonValues, ReadMemory memory) {
         return new Source<>(
                 "Pipeline/" + stage.pipeline() + "/" + stage.name(),
                 stage.worker(),
@@ -69,15 +72,20 @@ record Source<T>(
                         Pulling.tasks(
                                 client.stage(stage.pipeline(), stage.name()).name(stage.worker()),
                                 memory),
-                offer -> TaskLines.forWriting(jsonValues).task(offer.content()));
+                offer ->
+                        new Received.Task(
+                                TaskLines.forWriting(jsonValues).task(offer.content()), ""));
     }
 
-    static Source<TopicMessage> topics(String pattern, boolean jsonValues, ReadMemory memory) {
+    static Source<TopicMessage, Received.Request> topics(
+            String pattern, boolean jsonValues, ReadMemory memory) {
         return new Source<>(
                 "Topic/" + pattern,
                 "",
                 RESPONDER_IDLE,
                 client -> Pulling.requests(client.topics(), pattern, memory),
-                offer -> TopicJson.of(offer.content(), jsonValues));
+                offer ->
+                        new Received.Request(
+                                TopicRow.of(offer.content(), new RecordJson(jsonValues)), ""));
     }
 }

@@ -1,6 +1,5 @@
 package io.hadron.gateway.work;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.StageOutcome;
@@ -32,9 +31,9 @@ final class TaskSettlements {
     private final Map<TaskTicket.Stage, List<Item>> stages = new LinkedHashMap<>();
 
     private record Item(
-            TaskTicket ticket, Settlement settlement, CompletableFuture<ObjectNode> result) {
+            TaskTicket ticket, Settlement settlement, CompletableFuture<SettleResult> result) {
         void failed(Throwable failure) {
-            result.complete(Results.ofTask(settlement.ticket(), Futures.errorOf(failure)));
+            result.complete(SettleResult.ofTask(settlement.ticket(), Futures.errorOf(failure)));
         }
     }
 
@@ -45,7 +44,7 @@ final class TaskSettlements {
     }
 
     /** Keeps a settlement for {@link #start}. Returns false if its ticket is of another kind. */
-    boolean add(Settlement settlement, CompletableFuture<ObjectNode> result) {
+    boolean add(Settlement settlement, CompletableFuture<SettleResult> result) {
         TaskTicket ticket = TicketText.parse(caller.id(), settlement.ticket());
         if (ticket == null) {
             return false;
@@ -69,7 +68,7 @@ final class TaskSettlements {
             for (Item item : items) {
                 var _ =
                         item.result.completeOnTimeout(
-                                Results.again(
+                                SettleResult.again(
                                         item.settlement.ticket(),
                                         HadronException.Outcome.UNKNOWN,
                                         "the verdict was not confirmed in time"),
@@ -117,17 +116,18 @@ final class TaskSettlements {
                             });
         } catch (IllegalArgumentException e) {
             item.result.complete(
-                    Results.unsuitable(item.settlement.ticket(), String.valueOf(e.getMessage())));
+                    SettleResult.unsuitable(
+                            item.settlement.ticket(), String.valueOf(e.getMessage())));
         }
     }
 
-    private static CompletableFuture<ObjectNode> send(
+    private static CompletableFuture<SettleResult> send(
             TaskPuller puller, Item item, Duration patience) {
         String id = item.settlement.ticket();
-        Function<StageOutcome, CompletableFuture<ObjectNode>> end =
+        Function<StageOutcome, CompletableFuture<SettleResult>> end =
                 outcome ->
                         puller.settle(item.ticket, outcome, patience)
-                                .thenApply(settled -> Results.settled(id, settled));
+                                .thenApply(settled -> SettleResult.settled(id, settled));
         return switch (item.settlement.verdict()) {
             case Verdict.Ack _ -> end.apply(StageOutcome.done());
             case Verdict.Result(StageOutcome outcome) -> end.apply(outcome);
@@ -136,7 +136,7 @@ final class TaskSettlements {
             case Verdict.Extend(Duration time) -> {
                 Tickets.checkExtension(time, true);
                 yield puller.extend(item.ticket, time, patience)
-                        .thenApply(task -> Results.extended(id, task));
+                        .thenApply(task -> SettleResult.extended(id, task));
             }
         };
     }

@@ -1,6 +1,5 @@
 package io.hadron.gateway.work;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
@@ -108,20 +107,21 @@ final class Tickets {
      * Returns the result. The future never fails. Another caller's ticket looks like an unknown
      * one.
      */
-    CompletableFuture<ObjectNode> settle(String caller, Settlement settlement) {
+    CompletableFuture<SettleResult> settle(String caller, Settlement settlement) {
         Ticket ticket = open.get(settlement.ticket());
         if (ticket == null || !ticket.caller.equals(caller)) {
-            return CompletableFuture.completedFuture(Results.stale(settlement.ticket()));
+            return CompletableFuture.completedFuture(SettleResult.stale(settlement.ticket()));
         }
         try {
             return ticket.settle(settlement)
-                    .exceptionally(failure -> Results.failed(ticket.id, Futures.errorOf(failure)));
+                    .exceptionally(
+                            failure -> SettleResult.failed(ticket.id, Futures.errorOf(failure)));
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedFuture(
-                    Results.unsuitable(ticket.id, String.valueOf(e.getMessage())));
+                    SettleResult.unsuitable(ticket.id, String.valueOf(e.getMessage())));
         } catch (HadronException e) {
             return CompletableFuture.completedFuture(
-                    Results.unsuitable(ticket.id, e.fault().message()));
+                    SettleResult.unsuitable(ticket.id, e.fault().message()));
         }
     }
 
@@ -179,13 +179,13 @@ final class Tickets {
             puller.release();
         }
 
-        synchronized CompletableFuture<ObjectNode> settle(Settlement settlement) {
+        synchronized CompletableFuture<SettleResult> settle(Settlement settlement) {
             expireIfOver();
             if (ended) {
-                return CompletableFuture.completedFuture(Results.stale(id));
+                return CompletableFuture.completedFuture(SettleResult.stale(id));
             }
             settlement.checkKey(taskKey);
-            CompletableFuture<ObjectNode> result =
+            CompletableFuture<SettleResult> result =
                     switch (settlement.verdict()) {
                         case Verdict.Ack _ -> ok(claim.ack());
                         case Verdict.Reply(Event reply) -> ok(claim.reply(reply));
@@ -204,14 +204,14 @@ final class Tickets {
             return result;
         }
 
-        private ObjectNode completed(boolean withNotices) {
-            return Results.settled(id, new TaskPuller.Settled(false, !withNotices));
+        private SettleResult completed(boolean withNotices) {
+            return SettleResult.settled(id, new TaskPuller.Settled(false, !withNotices));
         }
 
-        private ObjectNode extended() {
+        private SettleResult extended() {
             return claim instanceof TaskClaim task
-                    ? Results.extended(id, task.standing())
-                    : Results.ok(id);
+                    ? SettleResult.extended(id, task.standing())
+                    : SettleResult.ok(id);
         }
 
         private CompletableFuture<Void> extend(Duration time) {
@@ -229,8 +229,8 @@ final class Tickets {
                     Thread::startVirtualThread);
         }
 
-        private CompletableFuture<ObjectNode> ok(CompletableFuture<Void> durable) {
-            return durable.thenApply(_ -> Results.ok(id));
+        private CompletableFuture<SettleResult> ok(CompletableFuture<Void> durable) {
+            return durable.thenApply(_ -> SettleResult.ok(id));
         }
     }
 }

@@ -4,7 +4,7 @@ import io.hadron.client.ReadMemory;
 import io.hadron.client.internal.pipeline.TaskTicket;
 import io.hadron.gateway.caller.Callers;
 import io.hadron.gateway.records.ReadBuffers;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -71,25 +71,25 @@ public final class WorkRoutes implements AutoCloseable {
                 Route.post("/groups/{namespace}/{name}/receive", "Receives messages of a group.")
                         .command("group next", "sub")
                         .params(MAX, WAIT, LEASE, JSON_VALUES)
-                        .handle(this::messages),
+                        .answersList(Received.Message.class, this::messages),
                 Route.post(
                                 "/pipelines/{namespace}/{name}/stages/{stage}/receive",
                                 "Receives tasks of a stage.")
                         .command("pipeline work")
                         .params(MAX, WAIT, JSON_VALUES, WORKER)
-                        .handle(this::tasks),
+                        .answersList(Received.Task.class, this::tasks),
                 Route.post("/topics/{topic}/receive", "Receives requests on a pattern of topics.")
                         .command("topic reply")
                         .params(MAX, WAIT, LEASE, JSON_VALUES)
-                        .handle(this::requests),
+                        .answersList(Received.Request.class, this::requests),
                 Route.post("/settle", "Settles tickets of any node.")
-                        .body(
-                                "application/json",
+                        .listBody(
+                                SettleEntry.class,
                                 "An array of objects, each with a ticket and one of ack, outputs, reply, fail, retryAfter, reject and extend.")
-                        .handle(this::settle));
+                        .answersList(SettleResult.class, this::settle));
     }
 
-    private Answer messages(Request request) {
+    private HttpAnswer<List<Received.Message>> messages(Request request) {
         return receive(
                 request,
                 Source.group(
@@ -99,7 +99,7 @@ public final class WorkRoutes implements AutoCloseable {
                 lease(request));
     }
 
-    private Answer tasks(Request request) {
+    private HttpAnswer<List<Received.Task>> tasks(Request request) {
         TaskTicket.Stage stage =
                 new TaskTicket.Stage(
                         request.pipeline(),
@@ -111,7 +111,7 @@ public final class WorkRoutes implements AutoCloseable {
                 Duration.ZERO);
     }
 
-    private Answer requests(Request request) {
+    private HttpAnswer<List<Received.Request>> requests(Request request) {
         return receive(
                 request,
                 Source.topics(request.path("topic"), request.get(JSON_VALUES), memory(request)),
@@ -139,12 +139,13 @@ public final class WorkRoutes implements AutoCloseable {
         return request.get(LEASE);
     }
 
-    private <T> Answer receive(Request request, Source<T> source, Duration lease) {
+    private <T, R extends Received<R>> HttpAnswer<List<R>> receive(
+            Request request, Source<T, R> source, Duration lease) {
         start();
         forwarded.awaitStart();
         Pullers.Shared<T> puller = pullers.acquire(request.caller(), source);
         try {
-            return Answer.json(
+            return HttpAnswer.json(
                     new Receive<>(request, source, puller, tickets, lease)
                             .await(request.get(MAX), request.get(WAIT)));
         } finally {
@@ -152,11 +153,11 @@ public final class WorkRoutes implements AutoCloseable {
         }
     }
 
-    private Answer settle(Request request) {
+    private HttpAnswer<List<SettleResult>> settle(Request request) {
         List<Settlement> settlements = Settlement.parseAll(request.text(), request::charge);
         start();
         TaskSettlements tasks = new TaskSettlements(request.caller(), pullers, memory(request));
-        return Answer.json(
+        return HttpAnswer.json(
                 settling.anywhere(request.caller().id(), settlements, tasks, request.timeout()));
     }
 

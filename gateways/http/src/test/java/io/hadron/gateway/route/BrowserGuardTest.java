@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BrowserGuardTest {
     private static final Route THING =
-            Route.post("/thing", "").anonymous().handle(_ -> Answer.json(Json.object()));
+            Route.post("/thing", "")
+                    .anonymous()
+                    .answers(Object.class, _ -> HttpAnswer.json(Json.object()));
 
     @ParameterizedTest
     @CsvSource({
@@ -75,7 +77,11 @@ class BrowserGuardTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET /console/", "GET /api/v1/callback"})
     void otherSitesMayLinkToTheConsoleAndTheCallback(String request) throws IOException {
-        Route callback = Route.get("/callback", "").anonymous().crossSite().handle(THING.handler());
+        Route callback =
+                Route.get("/callback", "")
+                        .anonymous()
+                        .crossSite()
+                        .answers(Object.class, THING.handler()::answer);
 
         assertThat(
                         new FakeExchange(request)

@@ -39,7 +39,9 @@ class EventStreamTest {
     }
 
     private Route route(Step step) {
-        return Route.get("/events", "").anonymous().handle(_ -> Answer.events(feed(step)));
+        return Route.get("/events", "")
+                .anonymous()
+                .answers(Object.class, _ -> HttpAnswer.events(feed(step)));
     }
 
     @Test
@@ -66,7 +68,7 @@ class EventStreamTest {
                 .run(
                         feed(_ -> exchange.open = pumps < 44),
                         () -> TimeUnit.SECONDS.toNanos(pumps),
-                        _ -> Json.object());
+                        failure -> FailureBody.of(ErrorAnswer.of(failure).details()));
 
         assertThat(exchange.reply().text()).isEqualTo(": alive\n\n".repeat(2));
     }
@@ -83,7 +85,7 @@ class EventStreamTest {
                 .run(
                         feed(_ -> exchange.open = pumps < 9),
                         () -> 0,
-                        failure -> ErrorAnswer.of(failure).json());
+                        failure -> FailureBody.of(ErrorAnswer.of(failure).details()));
 
         assertThat(exchange.reply().text()).startsWith("event: failure").contains("revoked");
         assertThat(pumps).isEqualTo(3);

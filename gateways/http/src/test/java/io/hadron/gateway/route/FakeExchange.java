@@ -41,7 +41,7 @@ final class FakeExchange implements HttpExchange {
     Reply to(Map<String, String> settings, Route... routes) throws IOException {
         new Router(
                         List.of(routes),
-                        _ -> Answer.bytes("text/html", new byte[0]),
+                        _ -> HttpAnswer.bytes("text/html", new byte[0]),
                         ConfigLoader.fromEnvironment(settings),
                         budget,
                         _ -> {

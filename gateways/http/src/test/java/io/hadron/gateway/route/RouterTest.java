@@ -30,21 +30,29 @@ class RouterTest {
                             Param.flag("dryRun", ""),
                             Param.integer("max", 1, 10, ""),
                             Param.duration("wait", Duration.ofMinutes(1), ""))
-                    .handle(request ->
-                            Answer.json(
-                                    Json.array().add(request.path("name")).add(request.get(KEY))));
+                    .answers(
+                            Object.class,
+                            request ->
+                                    HttpAnswer.json(
+                                            Json.array()
+                                                    .add(request.path("name"))
+                                                    .add(request.get(KEY))));
 
     private final FakeExchange get = new FakeExchange("GET /api/v1/it");
     private final FakeExchange post = new FakeExchange("POST /api/v1/it");
 
-    private static Reply ask(FakeExchange exchange, Route.Handler handler) throws IOException {
+    private static Reply ask(FakeExchange exchange, Route.Answering<Object> handler)
+            throws IOException {
         return exchange.to(
-                Route.get("/it", "").anonymous().handle(handler),
-                Route.post("/it", "").anonymous().body("application/json", "").handle(handler));
+                Route.get("/it", "").anonymous().answers(Object.class, handler),
+                Route.post("/it", "")
+                        .anonymous()
+                        .body("application/json", "")
+                        .answers(Object.class, handler));
     }
 
-    private static Route.Handler large(int bytes) {
-        return _ -> Answer.json(Json.array().add("x".repeat(bytes)));
+    private static Route.Answering<Object> large(int bytes) {
+        return _ -> HttpAnswer.json(Json.array().add("x".repeat(bytes)));
     }
 
     @Test
@@ -97,8 +105,8 @@ class RouterTest {
     @Test
     void aLiteralWinsOverAVariable() throws IOException {
         get.to(
-                        Route.get("/{any}", "").handle(large(1)),
-                        Route.get("/it", "").anonymous().handle(large(1)))
+                        Route.get("/{any}", "").answers(Object.class, large(1)),
+                        Route.get("/it", "").anonymous().answers(Object.class, large(1)))
                 .ok();
     }
 
@@ -109,7 +117,7 @@ class RouterTest {
                         Route.post("/it", "")
                                 .body("*/*", "")
                                 .listing()
-                                .handle(request -> Answer.json(request.json())));
+                                .answers(Object.class, request -> HttpAnswer.json(request.json())));
 
         reply.error(401);
         assertThat(reply.header("WWW-Authenticate")).isEqualTo("Bearer");
@@ -148,13 +156,13 @@ class RouterTest {
                 Report.of(Json.object().put("done", 1), List.of("node ä\r\nis silent"))
                         .withShortfallIf(true, FailureKind.UNAVAILABLE);
 
-        Reply read = ask(get, _ -> Answer.report(report));
+        Reply read = ask(get, _ -> HttpAnswer.report(report));
         assertThat(read.ok()).isEqualTo(report.json());
         assertThat(read.header("Hadron-Shortfall")).isEqualTo("UNAVAILABLE");
         assertThat(read.header("Hadron-Notes")).matches("[ -~]+");
         assertThat(read.notes()).isEqualTo(report.notes());
 
-        Reply change = ask(post, _ -> Answer.report(report));
+        Reply change = ask(post, _ -> HttpAnswer.report(report));
         assertThat(change.error(503).path("outcome").asText()).isEqualTo("UNKNOWN");
         assertThat(change.json().path("result")).isEqualTo(report.json());
     }
@@ -165,7 +173,7 @@ class RouterTest {
                 ask(
                         get,
                         _ ->
-                                Answer.report(
+                                HttpAnswer.report(
                                         Report.of(
                                                 List.of(),
                                                 Collections.nCopies(500, "x".repeat(900)))));
@@ -197,7 +205,7 @@ class RouterTest {
     void aTreeIsChargedBeforeItIsBuilt() throws IOException {
         post.body = "[" + "{},".repeat(20_000) + "{}]";
 
-        ask(post, request -> Answer.json(request.json())).error(413);
+        ask(post, request -> HttpAnswer.json(request.json())).error(413);
     }
 
     @Test

@@ -203,11 +203,11 @@ class WorkLimitsTest {
                 HadronException.of(lost.fault().withOutcome(HadronException.Outcome.DEFINITE));
         assertThat(
                         List.of(
-                                Results.failed("t", lost),
-                                Results.unanswered("t", lost),
-                                Results.failed("t", unsent),
-                                Results.unanswered("t", unsent)))
-                .extracting(result -> result.get("result").asText())
+                                SettleResult.failed("t", lost),
+                                SettleResult.unanswered("t", lost),
+                                SettleResult.failed("t", unsent),
+                                SettleResult.unanswered("t", unsent)))
+                .extracting(SettleResult::result)
                 .containsExactly("UNKNOWN", "UNKNOWN", "STALE_DELIVERY", "UNAVAILABLE");
     }
 }

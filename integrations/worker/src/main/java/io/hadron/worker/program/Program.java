@@ -1,6 +1,5 @@
 package io.hadron.worker.program;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.operations.Json;
 import io.hadron.operations.data.LineReader;
 import io.hadron.operations.data.Utf8;
@@ -179,7 +178,7 @@ public final class Program implements AutoCloseable {
     }
 
     /** As {@link #write}. The line is not built in memory, since a join may have 16 MiB. */
-    void writeLine(JsonNode json, boolean last) {
+    void writeLine(Record json, boolean last) {
         send(
                 out -> {
                     Json.write(json, out);

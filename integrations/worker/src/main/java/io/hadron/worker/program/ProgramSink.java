@@ -1,9 +1,11 @@
 package io.hadron.worker.program;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.hadron.client.Message;
 import io.hadron.operations.Json;
 import io.hadron.operations.data.EventJson;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordRow;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Emitter;
 import io.hadron.plugin.Sink;
@@ -25,13 +27,13 @@ record ProgramSink(Context context, Launcher launcher, RecordJson records) imple
             fi
             """;
 
+    private record Line(@JsonUnwrapped RecordRow record, String idempotencyKey) {}
+
     @Override
     public void write(List<Message> batch, Emitter out) throws Exception {
         Lines input = new Lines();
         for (Message message : batch) {
-            Json.write(
-                    records.of(message).put("idempotencyKey", context.idempotencyKey(message)),
-                    input);
+            Json.write(new Line(records.row(message), context.idempotencyKey(message)), input);
             input.write('\n');
         }
         ProcessBuilder builder = launcher.builder(List.of("write"));

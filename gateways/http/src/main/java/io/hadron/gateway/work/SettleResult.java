@@ -1,40 +1,74 @@
 package io.hadron.gateway.work;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.internal.pipeline.TaskPuller;
-import io.hadron.operations.Json;
+import io.hadron.operations.Absent;
+import io.hadron.operations.OneOf;
 import io.hadron.proto.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
-/** The results of settlements, as JSON. */
-final class Results {
+/**
+ * The result of one verdict.
+ *
+ * @param result OK = it is stored; STALE_DELIVERY = the ticket is no longer valid; UNAVAILABLE =
+ *     settle it again; UNKNOWN = it may be stored; otherwise the code of a refusal
+ * @param alreadyApplied true if an earlier request has stored this verdict
+ * @param noticesDropped true if the task is done, but its notices were not sent
+ * @param deadline the new deadline of an extended task, in ISO 8601
+ * @param cancelling whether the instance of an extended task is being cancelled
+ * @param outcome after a failure: DEFINITE = the verdict is not stored; UNKNOWN = it may be
+ * @param message the cause of a failure, for people
+ * @param advice what to do after a failure
+ */
+record SettleResult(
+        String ticket,
+        String result,
+        @Absent boolean alreadyApplied,
+        @Absent boolean noticesDropped,
+        @Absent @Nullable String deadline,
+        @Absent @Nullable Boolean cancelling,
+        @Absent @Nullable @OneOf({"DEFINITE", "UNKNOWN"}) String outcome,
+        @Absent @Nullable String message,
+        @Absent @Nullable String advice) {
     /** The results of a forwarded request must fit into one topic message. */
     private static final int MAX_TEXT = 500;
 
-    private Results() {}
-
-    static ObjectNode ok(String ticket) {
-        return result(ticket, "OK");
+    static SettleResult ok(String ticket) {
+        return plain(ticket, "OK");
     }
 
-    static ObjectNode settled(String ticket, TaskPuller.Settled task) {
-        ObjectNode result =
-                task.alreadyApplied() ? ok(ticket).put("alreadyApplied", true) : ok(ticket);
-        return task.noticesDropped() ? result.put("noticesDropped", true) : result;
+    static SettleResult settled(String ticket, TaskPuller.Settled task) {
+        return new SettleResult(
+                ticket,
+                "OK",
+                task.alreadyApplied(),
+                task.noticesDropped(),
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
-    static ObjectNode extended(String ticket, TaskPuller.Extended task) {
-        return ok(ticket)
-                .put("deadline", task.deadline().toString())
-                .put("cancelling", task.cancelling());
+    static SettleResult extended(String ticket, TaskPuller.Extended task) {
+        return new SettleResult(
+                ticket,
+                "OK",
+                false,
+                false,
+                task.deadline().toString(),
+                task.cancelling(),
+                null,
+                null,
+                null);
     }
 
     /**
      * A ticket that names its task is still good. The result is UNAVAILABLE even if the verdict may
      * be stored, because that makes a worker repeat it, and a repetition is safe.
      */
-    static ObjectNode again(String ticket, Outcome outcome, String message) {
+    static SettleResult again(String ticket, Outcome outcome, String message) {
         return problem(
                 ticket,
                 ErrorCode.UNAVAILABLE.name(),
@@ -44,7 +78,7 @@ final class Results {
     }
 
     /** A verdict on a ticket that names its task has failed. */
-    static ObjectNode ofTask(String ticket, HadronException error) {
+    static SettleResult ofTask(String ticket, HadronException error) {
         String message = error.fault().message();
         if (error.code() == ErrorCode.STALE_DELIVERY
                 || error.code() == ErrorCode.UNKNOWN_PIPELINE
@@ -58,11 +92,11 @@ final class Results {
         return passes ? again(ticket, error.outcome(), message) : failed(ticket, error);
     }
 
-    static ObjectNode stale(String ticket) {
-        return result(ticket, ErrorCode.STALE_DELIVERY.name());
+    static SettleResult stale(String ticket) {
+        return plain(ticket, ErrorCode.STALE_DELIVERY.name());
     }
 
-    static ObjectNode unknown(String ticket, String message) {
+    static SettleResult unknown(String ticket, String message) {
         return problem(
                 ticket,
                 "UNKNOWN",
@@ -71,7 +105,7 @@ final class Results {
                 "Go on receiving. If the verdict was lost, the work comes again.");
     }
 
-    static ObjectNode unsuitable(String ticket, String message) {
+    static SettleResult unsuitable(String ticket, String message) {
         return problem(
                 ticket,
                 ErrorCode.INVALID_REQUEST.name(),
@@ -81,7 +115,7 @@ final class Results {
     }
 
     /** A verdict that was sent to its leader has failed. */
-    static ObjectNode failed(String ticket, HadronException error) {
+    static SettleResult failed(String ticket, HadronException error) {
         if (error.outcome() == Outcome.UNKNOWN) {
             return unknown(ticket, error.fault().message());
         }
@@ -100,7 +134,7 @@ final class Results {
     }
 
     /** The request to the ticket's node has failed. */
-    static ObjectNode unanswered(String ticket, HadronException error) {
+    static SettleResult unanswered(String ticket, HadronException error) {
         if (error.code() == ErrorCode.NO_RESPONDER) {
             // The node is down, or has issued no ticket since its start.
             return stale(ticket);
@@ -116,15 +150,14 @@ final class Results {
                         "Settle the ticket again.");
     }
 
-    private static ObjectNode problem(
+    private static SettleResult problem(
             String ticket, String code, Outcome outcome, String message, String advice) {
-        return result(ticket, code)
-                .put("outcome", outcome.name())
-                .put("message", message.substring(0, Math.min(message.length(), MAX_TEXT)))
-                .put("advice", advice);
+        String brief = message.substring(0, Math.min(message.length(), MAX_TEXT));
+        return new SettleResult(
+                ticket, code, false, false, null, null, outcome.name(), brief, advice);
     }
 
-    private static ObjectNode result(String ticket, String code) {
-        return Json.object().put("ticket", ticket).put("result", code);
+    private static SettleResult plain(String ticket, String code) {
+        return new SettleResult(ticket, code, false, false, null, null, null, null, null);
     }
 }

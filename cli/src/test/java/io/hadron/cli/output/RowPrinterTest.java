@@ -8,10 +8,11 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class RowStreamTest {
+class RowPrinterTest {
     private static String written(Format format) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (RowStream rows = new Output(out, format, false, false).stream(ObjectNode::toString)) {
+        try (RowPrinter<ObjectNode> rows =
+                new Output(out, format, false, false).printer(ObjectNode::toString)) {
             rows.write(Json.object().put("value", "Zürich \uD83D\uDE80"));
             rows.write(Json.object().set("value", Json.raw("1.10")));
         }

@@ -4,7 +4,6 @@ import static io.hadron.operations.LocalCall.NAMES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
@@ -16,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
-class ErrorJsonTest {
+class ErrorDetailsTest {
     @AutoClose private final LocalCall call = LocalCall.start();
 
     @Test
     void aWrongArgumentHasItsKindAsCode() {
-        assertThat(Json.compact(ErrorJson.of(OperationFailure.usage("wrong", "mend it"))))
+        assertThat(Json.compact(ErrorDetails.of(OperationFailure.usage("wrong", "mend it"))))
                 .isEqualTo(
                         """
-                        {"error":{"code":"USAGE","message":"wrong","advice":"mend it","outcome":"DEFINITE","problems":[]}}\
+                        {"code":"USAGE","message":"wrong","advice":"mend it","outcome":"DEFINITE","problems":[]}\
                         """);
     }
 
@@ -32,12 +31,12 @@ class ErrorJsonTest {
     void problemsOfDocumentsKeepTheirLines() {
         ChangeSet changes =
                 ChangeSet.of("a.yaml", "kind: Stream\nmetadata: {name: a}\nspec: {partitons: 1}\n");
-        JsonNode json =
-                ErrorJson.of(
+        ErrorDetails error =
+                ErrorDetails.of(
                         catchThrowableOfType(
                                 HadronException.class, () -> call.admin().apply(changes)));
-        assertThat(json.at("/error/code").asText()).isEqualTo("INVALID_DDL");
-        assertThat(json.at("/error/problems/0/line").asInt()).isEqualTo(3);
+        assertThat(error.code()).isEqualTo("INVALID_DDL");
+        assertThat(error.problems().getFirst().line()).isEqualTo(3);
     }
 
     @Test
@@ -45,11 +44,11 @@ class ErrorJsonTest {
         var missing =
                 catchThrowableOfType(
                         HadronException.NotFound.class, () -> call.admin().group("biling"));
-        JsonNode json =
-                ErrorJson.of(
+        ErrorDetails error =
+                ErrorDetails.of(
                         Suggestions.explain(call, missing, List.of(NAMES.ref("Group", "biling"))));
-        assertThat(json.at("/error/code").asText()).isEqualTo("UNKNOWN_GROUP");
-        assertThat(json.at("/error/advice").asText()).startsWith("Did you mean billing?");
+        assertThat(error.code()).isEqualTo("UNKNOWN_GROUP");
+        assertThat(error.advice()).startsWith("Did you mean billing?");
     }
 
     /** A caller who took it for definite would publish the record twice. */
@@ -69,6 +68,6 @@ class ErrorJsonTest {
                 new OperationFailure(
                         FailureKind.UNAVAILABLE, "record 1", "", HadronException.of(lost));
         var advised = new OperationFailure(first.kind(), first.text(), "continue", first);
-        assertThat(ErrorJson.of(advised).at("/error/outcome").asText()).isEqualTo("UNKNOWN");
+        assertThat(ErrorDetails.of(advised).outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);
     }
 }
