@@ -1,8 +1,7 @@
 package io.hadron.gateway.insight;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.CallerDescription;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Request;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
@@ -17,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,25 +41,28 @@ public final class Polls {
     }
 
     /** Answers with a list that changes only with the schema. */
-    public Answer objects(Request request, Function<Call, Report<?>> list)
+    public <T> HttpAnswer<T> objects(Request request, Function<Call, Report<? extends T>> list)
             throws InterruptedException {
         return answer(request, list, Duration.ZERO, OBJECTS);
     }
 
     /** Answers with a list of figures. */
-    public Answer figures(Request request, Function<Call, Report<?>> list)
+    public <T> HttpAnswer<T> figures(Request request, Function<Call, Report<? extends T>> list)
             throws InterruptedException {
         return answer(request, list, Duration.ZERO, FIGURES);
     }
 
     /** Answers with a result that is costly whatever its size. */
-    Answer summary(Request request, Function<Call, Report<?>> question)
+    <T> HttpAnswer<T> summary(Request request, Function<Call, Report<? extends T>> question)
             throws InterruptedException {
         return answer(request, question, SUMMARY, SUMMARY);
     }
 
-    private Answer answer(
-            Request request, Function<Call, Report<?>> question, Duration ifSmall, Duration ifLarge)
+    private <T> HttpAnswer<T> answer(
+            Request request,
+            Function<Call, Report<? extends T>> question,
+            Duration ifSmall,
+            Duration ifLarge)
             throws InterruptedException {
         SharedAnswer.Built built =
                 answers.get(keyOf(request), () -> new SharedAnswer(System::nanoTime))
@@ -76,7 +79,7 @@ public final class Polls {
                                 });
         answers.trim();
         built.report().notes().forEach(request::say);
-        Answer answer = Answer.bytes("application/json", built.report().json());
+        HttpAnswer<T> answer = HttpAnswer.bytes("application/json", built.report().json());
         FailureKind shortfall = built.report().shortfall();
         if (shortfall != null) {
             return answer.header("Hadron-Shortfall", shortfall.name());
@@ -85,7 +88,9 @@ public final class Polls {
             return answer;
         }
         boolean unchanged = String.valueOf(request.header("If-None-Match")).contains(built.tag());
-        return (unchanged ? Answer.bytes("application/json", new byte[0]).status(304) : answer)
+        return (unchanged
+                        ? HttpAnswer.<T>bytes("application/json", new byte[0]).status(304)
+                        : answer)
                 .header("ETag", built.tag())
                 .header("Cache-Control", "private, no-cache");
     }
@@ -98,21 +103,18 @@ public final class Polls {
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Report<byte[]> ask(Request request, Function<Call, Report<?>> question) {
+    private static <T> Report<byte[]> ask(
+            Request request, Function<Call, Report<? extends T>> question) {
         NotingCall call = new NotingCall(request);
         Report<?> report = question.apply(call);
-        JsonNode json =
-                report.json() instanceof List<?> rows
-                        ? Json.array().addAll(rows.stream().map(JsonNode.class::cast).toList())
-                        : (JsonNode) report.json();
+        String caller = "(?<!\\S)" + Pattern.quote(request.caller().id()) + "(?![^\\s,;])";
         List<String> notes =
                 Stream.concat(call.notes().stream(), report.notes().stream())
                         .limit(NotingCall.MOST_NOTES)
-                        .map(note ->
-                                note.replace(request.caller().id() + " lacks", "the caller lacks"))
+                        .map(note -> note.replaceAll(caller, "the caller"))
                         .toList();
         return new Report<>(
-                (Json.compact(json) + "\n").getBytes(StandardCharsets.UTF_8),
+                (Json.compact(report.json()) + "\n").getBytes(StandardCharsets.UTF_8),
                 notes,
                 report.shortfall(),
                 null);
