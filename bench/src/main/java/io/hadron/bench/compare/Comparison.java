@@ -37,11 +37,7 @@ final class Comparison {
     void run(List<Session> sessions) {
         try (WarmPages memory = WarmPages.in(settings.work(), settings.warmPages())) {
             for (Session session : sessions) {
-                for (int round = 1; round <= settings.rounds(); round++) {
-                    for (Launcher launcher : launchers) {
-                        round(session, round, launcher, memory);
-                    }
-                }
+                new Rounds(0, settings.rounds(), Rounds.Order.FIXED).run(launchers, (side, round) -> round(session, round + 1, side, memory)).forEach(ofSide -> ofSide.forEach(measured::addAll));
             }
             if (memory.isLost()) {
                 problems.add(
@@ -62,11 +58,10 @@ final class Comparison {
         return List.copyOf(problems);
     }
 
-    private void round(Session session, int round, Launcher launcher, WarmPages memory) {
+    private List<Series> round(Session session, int round, Launcher launcher, WarmPages memory) {
         List<Step> steps = session.steps(launcher.side());
-        if (steps.isEmpty()) {
-            return;
-        }
+        if (steps.isEmpty()) { return List.of(); }
+List<Series> done = new ArrayList<>();
         Path dir = Directories.fresh(settings.work(), session.id() + "-" + launcher.side());
         if (!steps.stream().allMatch(step -> step.metric().isLatency())) {
             memory.touch();
@@ -79,8 +74,7 @@ final class Comparison {
         try (Broker broker = launcher.start(dir, fsync);
                 LoadRunner runner = new LoadRunner(launcher, broker, fsync, dir, memory)) {
             for (Step step : steps) {
-                measured.add(
-                        Series.run(
+                done.add(Series.run(
                                 step.metric(),
                                 settings.loads(),
                                 step.equals(steps.getFirst()),
@@ -91,7 +85,7 @@ final class Comparison {
             progress.accept("FAILED " + problem);
             problems.add(problem);
         }
-        Directories.delete(dir);
+        Directories.delete(dir); return done;
     }
 
     private Measurement load(LoadRunner runner, Step step, int round) {

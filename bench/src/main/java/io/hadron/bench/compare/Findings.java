@@ -30,8 +30,8 @@ public final class Findings {
                 new Figure(
                         name,
                         samples.median(),
-                        samples.sorted().getFirst(),
-                        samples.sorted().getLast(),
+                        samples.min(),
+                        samples.max(),
                         bar.text(),
                         bar.holds(samples.median(), 1));
         figures.add(figure);

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -90,25 +89,12 @@ record HttpPublishing(AccessRun run, Broker node, HttpApi api) {
             DoubleSupplier direct,
             DoubleSupplier overHttp,
             DoubleBinaryOperator relation) {
-        List<Double> ofDirect = new ArrayList<>();
-        List<Double> ofHttp = new ArrayList<>();
-        List<Runnable> both =
-                List.of(
-                        () -> ofDirect.add(direct.getAsDouble()),
-                        () -> ofHttp.add(overHttp.getAsDouble()));
-        int warm = run.settings().warmPairs;
-        int all = warm + run.settings().pairs;
-        for (int pair = 0; pair < all; pair++) {
-            System.err.println(
-                    "  " + name + (pair < warm ? ", warm-up" : ", pair " + (pair - warm + 1)));
-            (pair % 2 == 0 ? both : both.reversed()).forEach(Runnable::run);
-        }
-        run.findings().add(name + ", native", ofDirect.subList(warm, all));
-        run.findings().add(name + ", HTTP", ofHttp.subList(warm, all));
-        return IntStream.range(warm, all)
-                .mapToObj(i -> relation.applyAsDouble(ofDirect.get(i), ofHttp.get(i)))
-                .toList();
-    }
+        List<List<Double>> both = Rounds.alternating(run.settings().warmPairs, run.settings().pairs).run(List.of(direct, overHttp), (side, pair) -> {
+if (side.equals(direct)) { System.err.println("  " + name + ", " + Rounds.name(pair)); }
+return side.getAsDouble(); });
+run.findings().add(name + ", native", both.getFirst());
+run.findings().add(name + ", HTTP", both.getLast());
+return Rounds.paired(both.getFirst(), both.getLast(), relation); }
 
     private void pub(Path lines) {
         Path log = run.dir().resolve("pub.log");

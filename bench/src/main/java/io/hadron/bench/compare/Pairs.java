@@ -1,6 +1,5 @@
 package io.hadron.bench.compare;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
@@ -18,10 +17,6 @@ record Pairs(Step step, Loads base, Loads other) {
         }
     }
 
-    /**
-     * Runs the pairs. The variants take turns at going first, so that a warming broker favours
-     * neither.
-     */
     static Pairs run(
             BiFunction<Step, Variant, Measurement> runner,
             Step step,
@@ -40,30 +35,13 @@ record Pairs(Step step, Loads base, Loads other) {
             List<Variant> variants,
             int warmPairs,
             int pairs) {
-        List<Loads> all = variants.stream().map(it -> new Loads(it, new ArrayList<>())).toList();
-        for (int pair = -warmPairs; pair < pairs; pair++) {
-            for (Loads loads : pair % 2 == 0 ? all : all.reversed()) {
-                Measurement load = runner.apply(step, loads.variant());
-                if (!load.result().sound()) {
-                    throw new IllegalStateException("a load has failed: " + load.result());
-                }
-                System.err.printf(
-                        "  %s %-7s %-9s %9.2f %s, CPU s: broker %.2f, client %.2f; others %.0f%%%n",
-                        step.id(),
-                        pair < 0 ? "warm-up" : "pair " + (pair + 1),
-                        loads.variant().name(),
-                        step.metric().of(load.result()),
-                        step.metric().unit(),
-                        load.brokerCpuSeconds(),
-                        load.result().clientCpuSeconds(),
-                        load.otherShare() * 100);
-                if (pair >= 0) {
-                    loads.measured().add(load);
-                }
-            }
-        }
-        return all;
-    }
+        List<List<Measurement>> measured = Rounds.alternating(warmPairs, pairs).run(variants, (variant, pair) -> checked(runner.apply(step, variant), step, variant, pair));
+return IntStream.range(0, variants.size()).mapToObj(i -> new Loads(variants.get(i), measured.get(i))).toList(); }
+
+private static Measurement checked(Measurement load, Step step, Variant variant, int pair) {
+if (!load.result().sound()) { throw new IllegalStateException("a load has failed: " + load.result()); }
+System.err.printf("  %s %-7s %-9s %9.2f %s, CPU s: broker %.2f, client %.2f; others %.0f%%%n", step.id(), Rounds.name(pair), variant.name(), step.metric().of(load.result()), step.metric().unit(), load.brokerCpuSeconds(), load.result().clientCpuSeconds(), load.otherShare() * 100);
+return load; }
 
     /** Adds the step's figure and the processor times. Returns the median ratio of that figure. */
     double report(Findings findings) {
@@ -113,9 +91,7 @@ record Pairs(Step step, Loads base, Loads other) {
         findings.add(name + other.variant().name(), ofOther);
         return findings.add(
                 name + "ratio",
-                IntStream.range(0, ofBase.size())
-                        .mapToObj(i -> ofOther.get(i) / ofBase.get(i))
-                        .toList(),
+                Rounds.paired(ofOther, ofBase, (a, b) -> a / b),
                 bar);
     }
 }

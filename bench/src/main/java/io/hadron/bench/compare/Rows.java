@@ -118,8 +118,7 @@ final class Rows {
     /** Disturbed runs count only if there are no others. */
     private static Samples samples(List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
         List<Measurement> clean = runs.stream().filter(m -> !m.spoiled()).toList();
-        return new Samples(
-                (clean.isEmpty() ? runs : clean).stream().map(figure::applyAsDouble).toList());
+        return Samples.of(clean.isEmpty() ? runs : clean, figure);
     }
 
     /** Compares Hadron with itself, if both measurements were made. */

@@ -1,6 +1,7 @@
 package io.hadron.bench.compare;
 
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /** The values of several runs. */
 public record Samples(List<Double> sorted) {
@@ -8,7 +9,17 @@ public record Samples(List<Double> sorted) {
         sorted = sorted.stream().sorted().toList();
     }
 
-    public boolean isEmpty() {
+    public static <T> Samples of(List<T> runs, ToDoubleFunction<T> figure) {
+return new Samples(runs.stream().map(figure::applyAsDouble).toList()); }
+
+public double min() { return sorted.getFirst(); }
+
+public double max() { return sorted.getLast(); }
+
+/** Returns the value of the middle run, or the higher one of two. */
+public double middle() { return sorted.get(sorted.size() / 2); }
+
+public boolean isEmpty() {
         return sorted.isEmpty();
     }
 
@@ -25,6 +36,6 @@ public record Samples(List<Double> sorted) {
      * Returns the difference between the largest and the smallest value, as a share of the median.
      */
     public double spread() {
-        return isEmpty() ? Double.NaN : (sorted.getLast() - sorted.getFirst()) / median();
+        return isEmpty() ? Double.NaN : (max() - min()) / median();
     }
 }

@@ -8,7 +8,6 @@ import io.hadron.bench.output.FormOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,20 +51,15 @@ public final class TopicsCommand implements Callable<Integer> {
             description = "Messages by which the publisher may be ahead (${DEFAULT-VALUE}).")
     private int window = 30_000;
 
-    /** One broker, and its figures of each measured round. */
-    private static final class Figures {
-        final String name;
-        final TopicLoad load;
-        final List<Double> p50 = new ArrayList<>();
-        final List<Double> p99 = new ArrayList<>();
-        final List<Double> rates = new ArrayList<>();
-        long dropped;
+    private record Figures(double p50, double p99, double rate) {}
 
-        Figures(String name, TopicDriver driver) {
-            this.name = name;
-            this.load = new TopicLoad(driver);
-        }
-    }
+private static final class TopicSide {
+final String name; final TopicLoad load;
+
+/** Includes the warm-up. */
+long dropped;
+
+TopicSide(String name, TopicDriver driver) { this.name = name; this.load = new TopicLoad(driver); } }
 
     /** The result of one side, as JSON shows it. */
     record Medians(
@@ -82,76 +76,28 @@ public final class TopicsCommand implements Callable<Integer> {
         }
         try (TopicDriver hadron = new HadronTopics(url, access);
                 TopicDriver peer = nats.isEmpty() ? null : NatsClasses.topics(nats)) {
-            List<Figures> sides = new ArrayList<>(List.of(new Figures("Hadron", hadron)));
-            if (peer != null) {
-                sides.add(new Figures("NATS", peer));
-            }
-            for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-                for (Figures side : round % 2 == 0 ? sides : sides.reversed()) {
-                    measure(side, round >= 0);
-                }
-            }
-            print(sides);
-            output.json(
-                    Map.of(
-                            "sides",
-                            sides.stream()
-                                    .map(side ->
-                                            new Medians(
-                                                    side.name,
-                                                    median(side.p50),
-                                                    median(side.p99),
-                                                    median(side.rates),
-                                                    side.dropped))
-                                    .toList()));
-            return sides.stream().anyMatch(side -> side.dropped > 0) ? 1 : 0;
-        }
-    }
+            List<TopicSide> sides = new ArrayList<>(List.of(new TopicSide("Hadron", hadron)));
+if (peer != null) { sides.add(new TopicSide("NATS", peer)); }
+List<List<Figures>> figures = Rounds.alternating(WARM_UP_ROUNDS, rounds).run(sides, (side, _) -> measure(side));
+List<Medians> all = new ArrayList<>();
+for (int i = 0; i < sides.size(); i++) { all.add(print(sides.get(i), figures.get(i))); }
+if (peer != null) { output.printf("Hadron / NATS: request p50 %.2f x, received %.2f x%n", all.getFirst().requestP50Micros / all.getLast().requestP50Micros, all.getFirst().receivedPerSecond / all.getLast().receivedPerSecond); }
+output.json(Map.of("sides", all));
+return sides.stream().anyMatch(side -> side.dropped > 0) ? 1 : 0; } }
 
-    private void measure(Figures side, boolean counts) {
-        Duration time = Duration.ofNanos((long) (seconds * 1e9));
-        Histogram nanos = side.load.request(time);
-        TopicLoad.Flow flow = side.load.publish(time, window);
-        side.dropped += flow.dropped();
-        if (counts) {
-            side.p50.add(nanos.getValueAtPercentile(50) / 1e3);
-            side.p99.add(nanos.getValueAtPercentile(99) / 1e3);
-            side.rates.add(flow.perSecond());
-        }
-    }
+private Figures measure(TopicSide side) {
+Duration time = Duration.ofNanos((long) (seconds * 1e9));
+Histogram nanos = side.load.request(time);
+TopicLoad.Flow flow = side.load.publish(time, window);
+side.dropped += flow.dropped();
+return new Figures(nanos.getValueAtPercentile(50) / 1e3, nanos.getValueAtPercentile(99) / 1e3, flow.perSecond()); }
 
-    private void print(List<Figures> sides) {
-        for (Figures side : sides) {
-            output.text()
-                    .printf(
-                            Locale.ROOT,
-                            "%-7s request p50 %s us, p99 %,.0f us; received %s messages/s, %,d dropped%n",
-                            side.name,
-                            spread(side.p50),
-                            median(side.p99),
-                            spread(side.rates),
-                            side.dropped);
-        }
-        if (sides.size() > 1) {
-            output.text()
-                    .printf(
-                            Locale.ROOT,
-                            "Hadron / NATS: request p50 %.2f x, received %.2f x%n",
-                            median(sides.getFirst().p50) / median(sides.getLast().p50),
-                            median(sides.getFirst().rates) / median(sides.getLast().rates));
-        }
-    }
+private Medians print(TopicSide side, List<Figures> figures) {
+Samples p50 = Samples.of(figures, Figures::p50);
+double p99 = Samples.of(figures, Figures::p99).middle();
+Samples rate = Samples.of(figures, Figures::rate);
+output.printf("%-7s request p50 %s us, p99 %,.0f us; received %s messages/s, %,d dropped%n", side.name, spread(p50), p99, spread(rate), side.dropped);
+return new Medians(side.name, p50.middle(), p99, rate.middle(), side.dropped); }
 
-    private static String spread(List<Double> values) {
-        return String.format(
-                Locale.ROOT,
-                "%,.0f (%,.0f to %,.0f)",
-                median(values),
-                Collections.min(values),
-                Collections.max(values));
-    }
-
-    private static double median(List<Double> values) {
-        return values.stream().sorted().toList().get(values.size() / 2);
-    }
+private static String spread(Samples values) { return String.format(Locale.ROOT, "%,.0f (%,.0f to %,.0f)", values.middle(), values.min(), values.max()); }
 }

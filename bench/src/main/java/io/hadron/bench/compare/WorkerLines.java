@@ -8,10 +8,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 
 /**
  * Reads one file with a worker and with Kafka Connect, in alternating pairs. A reader counts the
@@ -38,43 +36,22 @@ final class WorkerLines {
         try (Child worker = run.worker("w", 2)) {
             Pause.ms(5_000);
             reportIdle(worker);
-            reportRates(
-                    IntStream.range(0, WARM_PAIRS + run.rounds())
-                            .mapToObj(this::withHadron)
-                            .toList());
+            reportRates(rates(List.of(this::withHadron)).getFirst());
         }
     }
 
     void against(ConnectCluster connect) throws IOException {
         Findings findings = run.findings();
-        List<Double> ours = new ArrayList<>();
-        List<Double> theirs = new ArrayList<>();
+        List<List<Double>> both;
         try (Child worker = run.worker("w", 2)) {
             Child peer = connect.addWorker();
             Pause.ms(5_000);
             reportIdle(worker);
             findings.add("idle worker, MiB, Connect", List.of(ProcessStat.residentMib(peer.pid())));
-            for (int pair = 0; pair < WARM_PAIRS + run.rounds(); pair++) {
-                if (pair % 2 == 0) {
-                    ours.add(withHadron(pair));
-                }
-                rest();
-                connect.read("lines-" + pair, file);
-                theirs.add(linesPerSecond(connect::arrivals));
-                connect.delete("lines-" + pair);
-                if (pair % 2 == 1) {
-                    ours.add(withHadron(pair));
-                }
-            }
-        }
-        reportRates(ours);
-        findings.add("lines a second, Connect", theirs.subList(WARM_PAIRS, theirs.size()));
-        findings.add(
-                "lines a second, ratio",
-                IntStream.range(WARM_PAIRS, ours.size())
-                        .mapToObj(i -> ours.get(i) / theirs.get(i))
-                        .toList(),
-                new Bar.RatioAtLeast(3));
+            both = rates(List.of(this::withHadron, name -> withConnect(connect, name))); }
+reportRates(both.getFirst());
+findings.add("lines a second, Connect", both.getLast());
+findings.add("lines a second, ratio", Rounds.paired(both.getFirst(), both.getLast(), (ours, theirs) -> ours / theirs), new Bar.RatioAtLeast(3));
         findings.add("takeover after kill -9, ms, Connect", List.of(takeoverMs(connect)));
     }
 
@@ -90,19 +67,22 @@ final class WorkerLines {
         run.findings()
                 .add(
                         "lines a second",
-                        rates.subList(WARM_PAIRS, rates.size()),
+                        rates,
                         new Bar.ValueAtLeast(500_000));
     }
 
-    /** Kafka leaves its records in the page cache, and the node compacts after a load. */
-    private void rest() {
-        Rest.ofBroker(run.node());
-        Rest.ofDisk();
-    }
+    private interface LineSource { double rate(String connector) throws IOException; }
 
-    private double withHadron(int round) {
-        rest();
-        String name = "lines-" + round;
+private List<List<Double>> rates(List<LineSource> sides) throws IOException {
+return Rounds.alternating(WARM_PAIRS, run.rounds()).run(sides, (side, pair) -> {
+// Kafka leaves dirty pages, and the node compacts after a load.
+Rest.ofBroker(run.node()); Rest.ofDisk();
+return side.rate("lines-" + (WARM_PAIRS + pair)); }); }
+
+private double withConnect(ConnectCluster connect, String name) throws IOException {
+connect.read(name, file); double rate = linesPerSecond(connect::arrivals); connect.delete(name); return rate; }
+
+private double withHadron(String name) {
         try (Reader reader = run.source(name, "source: directory, config: {path: a}")) {
             return linesPerSecond(() -> {
                 int lines = 0;

@@ -27,11 +27,11 @@ record Figure(
             List<Slice> rest,
             double divisor,
             @Nullable Double floor) {
-        Samples resting = new Samples(rest.stream().map(slice -> slice.perSecond(count)).toList());
+        Samples resting = Samples.of(rest, slice -> slice.perSecond(count));
         // Disturbances only add work, so the lower of two middle values is the better one.
         double background = resting.sorted().get((rest.size() - 1) / 2);
         Samples units =
-                new Samples(load.stream().map(slice -> slice.perUnit(count, background)).toList());
+                Samples.of(load, slice -> slice.perUnit(count, background));
         double noise =
                 deviation(units)
                         + deviation(resting) * load.getFirst().seconds() / load.getFirst().units();
@@ -61,10 +61,7 @@ record Figure(
     }
 
     private static double deviation(Samples samples) {
-        return new Samples(
-                        samples.sorted().stream()
-                                .map(value -> Math.abs(value - samples.median()))
-                                .toList())
+        return Samples.of(samples.sorted(), value -> Math.abs(value - samples.median()))
                 .median();
     }
 

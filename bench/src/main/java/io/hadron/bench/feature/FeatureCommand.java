@@ -1,5 +1,7 @@
 package io.hadron.bench.feature;
 
+import io.hadron.bench.compare.Rounds;
+import io.hadron.bench.compare.Samples;
 import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.output.FormOption;
 import io.hadron.client.Event;
@@ -9,10 +11,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.ObjectRef;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,49 +51,22 @@ public abstract class FeatureCommand implements Callable<Integer> {
         if (rounds < 1) {
             throw new IllegalArgumentException("--rounds must be at least 1");
         }
-        Map<String, List<Double>> rates = new LinkedHashMap<>();
-        variants().forEach(variant -> rates.put(variant, new ArrayList<>()));
-        try (HadronClient client = access.connect(url)) {
-            for (int round = 0; round <= rounds; round++) {
-                // The order changes, since a variant inherits the clean-up of the one before it.
-                List<String> order = new ArrayList<>(variants());
-                Collections.rotate(order, round);
-                for (String variant : order) {
-                    double rate = measure(client, variant);
-                    if (round > 0) {
-                        rates.computeIfAbsent(variant, _ -> new ArrayList<>()).add(rate);
-                    }
-                }
-            }
-        }
-        print(rates);
+        // The order changes, since a variant inherits the clean-up of the one before it.
+Rounds turns = new Rounds(1, rounds, Rounds.Order.ROTATING);
+try (HadronClient client = access.connect(url)) { print(variants(), turns.run(variants(), (variant, _) -> measure(client, variant))); }
         return 0;
     }
 
     /** Prints the median of each variant. */
-    void print(Map<String, List<Double>> rates) {
-        rates.values().forEach(Collections::sort);
-        double baseline = rates.values().iterator().next().get(rounds / 2);
-        rates.forEach((variant, all) ->
-                output.text()
-                        .printf(
-                                Locale.ROOT,
-                                "%-12s %,10.0f records/s  (%,.0f to %,.0f)  %.2f x%n",
-                                variant,
-                                all.get(rounds / 2),
-                                all.getFirst(),
-                                all.getLast(),
-                                all.get(rounds / 2) / baseline));
-        List<Rate> results = new ArrayList<>();
-        rates.forEach((variant, all) ->
-                results.add(
-                        new Rate(
-                                variant,
-                                all.get(rounds / 2),
-                                all.getFirst(),
-                                all.getLast(),
-                                all.get(rounds / 2) / baseline)));
-        output.json(Map.of("variants", results));
+    void print(List<String> variants, List<List<Double>> rates) {
+double baseline = new Samples(rates.getFirst()).middle();
+List<Rate> results = new ArrayList<>();
+for (int i = 0; i < variants.size(); i++) {
+Samples all = new Samples(rates.get(i));
+double relative = all.middle() / baseline;
+results.add(new Rate(variants.get(i), all.middle(), all.min(), all.max(), relative));
+output.printf("%-12s %,10.0f records/s  (%,.0f to %,.0f)  %.2f x%n", variants.get(i), all.middle(), all.min(), all.max(), relative); }
+output.json(Map.of("variants", results));
     }
 
     private double measure(HadronClient client, String variant) throws InterruptedException {

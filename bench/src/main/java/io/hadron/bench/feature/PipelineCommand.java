@@ -73,9 +73,7 @@ public final class PipelineCommand implements Callable<Integer> {
         }
         try (HadronClient client = access.connect(url);
                 PipelineLoad load = new PipelineLoad(client, partitions, replicas, inFlight)) {
-            output.text()
-                    .printf(
-                            Locale.ROOT,
+            output.printf(
                             "settings    partitions %d, replicas %d, in flight %d%n",
                             partitions,
                             replicas,
@@ -86,20 +84,16 @@ public final class PipelineCommand implements Callable<Integer> {
             load.pace(fifth, rate);
             Duration time = Duration.ofSeconds(seconds);
             double saturated = load.saturate(time, open).perSecond();
-            output.text().printf(Locale.ROOT, "saturation  %,.0f stage completions/s%n", saturated);
+            output.printf( "saturation  %,.0f stage completions/s%n", saturated);
             PipelineLoad.Result paced = load.pace(time, rate);
-            output.text()
-                    .printf(
-                            Locale.ROOT,
+            output.printf(
                             "fixed rate  %,.0f stage completions/s of %,d wanted%n",
                             paced.perSecond(),
                             rate);
-            output.text().printf(Locale.ROOT, "  stage     %s%n", text(paced.stage()));
-            output.text().printf(Locale.ROOT, "  instance  %s%n", text(paced.instance()));
+            output.printf( "  stage     %s%n", text(paced.stage()));
+            output.printf( "  instance  %s%n", text(paced.instance()));
             long verified = load.verify();
-            output.text()
-                    .printf(
-                            Locale.ROOT,
+            output.printf(
                             "verified    %,d instances with one output for each stage; %,d repeated calls%n",
                             verified,
                             load.repeatedCalls());

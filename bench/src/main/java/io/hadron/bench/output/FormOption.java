@@ -1,6 +1,7 @@
 package io.hadron.bench.output;
 
 import java.io.PrintStream;
+import java.util.Locale;
 import picocli.CommandLine.Option;
 
 /** The option that chooses between text and JSON. With JSON, the text goes to standard error. */
@@ -20,7 +21,10 @@ public final class FormOption {
         return isJson() ? System.err : System.out;
     }
 
-    /** Prints the result, if JSON was asked for. */
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+public void printf(String format, Object... values) { text().printf(Locale.ROOT, format, values); }
+
+/** Prints the result, if JSON was asked for. */
     public void json(Object result) {
         if (isJson()) {
             System.out.println(Json.line(result));

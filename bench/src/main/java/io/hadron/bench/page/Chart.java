@@ -86,7 +86,7 @@ final class Chart {
         }
         double longest =
                 row.sides().stream()
-                        .mapToDouble(side -> row.figures(side).sorted().getLast())
+                        .mapToDouble(side -> row.figures(side).max())
                         .max()
                         .orElseThrow();
         int top = y + MARGIN;
@@ -141,7 +141,7 @@ final class Chart {
             }
         }
         text(
-                BARS_X + 8 + (int) (values.sorted().getLast() * scale),
+                BARS_X + 8 + (int) (values.max() * scale),
                 y + 14,
                 "",
                 Numbers.text(values.median()));

@@ -1,11 +1,8 @@
 package io.hadron.bench.page;
 
-import io.hadron.bench.compare.Samples;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 
 /** Rounds and prints figures. */
 final class Numbers {
@@ -43,7 +40,4 @@ final class Numbers {
                 : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
-    static <T> Samples samples(List<T> items, Function<T, Double> value) {
-        return new Samples(items.stream().map(value).toList());
-    }
 }

@@ -47,7 +47,7 @@ record Standing(Subject subject, List<Round> rounds) {
     }
 
     Samples figures(Contender side) {
-        return Numbers.samples(runs(side), Run::figure);
+        return Samples.of(runs(side), Run::figure);
     }
 
     /** Returns the median, as the page shows it. */
@@ -69,7 +69,7 @@ record Standing(Subject subject, List<Round> rounds) {
             return runs.stream().map(Run::figure).toList();
         }
         return IntStream.range(0, Slice.ALL)
-                .mapToObj(i -> Numbers.samples(runs, run -> run.course().get(i)).median())
+                .mapToObj(i -> Samples.of(runs, run -> run.course().get(i)).median())
                 .toList();
     }
 

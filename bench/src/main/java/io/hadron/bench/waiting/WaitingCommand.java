@@ -6,7 +6,6 @@ import io.hadron.launch.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,9 +45,7 @@ public final class WaitingCommand implements Callable<Integer> {
         WaitingInstances.Result result =
                 WaitingInstances.measure(HadronLauncher.script(), own, instances, heapMib);
         FileTrees.delete(own);
-        output.text()
-                .printf(
-                        Locale.ROOT,
+        output.printf(
                         "%,d waiting instances in a heap of %d MiB: an approval completes one %.1f s after kill -9 (%.1f s with none); %,d were decoded%n",
                         result.instances(),
                         heapMib,

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -19,14 +16,12 @@ class FeatureCommandTest {
         new CommandLine(command)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .parseArgs("-o", "json", "--rounds", "3");
-        Map<String, List<Double>> rates = new LinkedHashMap<>();
-        rates.put("standard", Arrays.asList(30.0, 10.0, 20.0));
-        rates.put("text", Arrays.asList(5.0, 9.0, 1.0));
+        List<List<Double>> rates = List.of(List.of(30.0, 10.0, 20.0), List.of(5.0, 9.0, 1.0));
         PrintStream out = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         try {
             System.setOut(new PrintStream(printed, true, UTF_8));
-            command.print(rates);
+            command.print(List.of("standard", "text"), rates);
         } finally {
             System.setOut(out);
         }
