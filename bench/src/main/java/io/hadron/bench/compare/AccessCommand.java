@@ -1,21 +1,16 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.output.FormOption;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The command {@code hadron bench access}. */
 @Command(
@@ -25,7 +20,7 @@ import picocli.CommandLine.Spec;
             "Measures the cost of TLS, rights, tokens and quotas. Starts its own brokers.",
             "Exits with 0 if all conditions (bars) are met and no load was disturbed."
         })
-public final class AccessCommand implements Callable<Integer> {
+public final class AccessCommand extends PartsCommand {
     enum Part {
         TLS,
         KAFKA,
@@ -51,8 +46,6 @@ public final class AccessCommand implements Callable<Integer> {
     boolean coldPages;
 
     @Mixin AccessSettings settings = new AccessSettings();
-    @Mixin FormOption output = new FormOption();
-    @Spec CommandSpec spec = CommandSpec.create();
 
     private final Path home = Path.of(System.getProperty("hadron.home", "."));
     private final Map<Part, Double> tlsRatios = new EnumMap<>(Part.class);
@@ -60,12 +53,10 @@ public final class AccessCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         settings.check(spec.commandLine());
-        Path script = HadronLauncher.script();
-        Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
-        Path work =
-                Files.createTempDirectory(Files.createDirectories(parent), "hadron-access")
-                        .toRealPath();
-        Findings findings = new Findings(output.text());
+        return judge(workDir, this::measure); }
+
+private void measure(Path work, Findings findings) throws IOException {
+Path script = HadronLauncher.script();
         try (WarmPages memory = WarmPages.in(work, !coldPages)) {
             for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
                 String name = part.name().toLowerCase(Locale.ROOT);
@@ -86,8 +77,6 @@ public final class AccessCommand implements Callable<Integer> {
             if (memory.isLost()) {
                 findings.problem("this machine drops its page cache; use --cold-pages");
             }
-        } finally {
-            Directories.delete(work);
         }
         Double hadron = tlsRatios.get(Part.TLS);
         Double kafka = tlsRatios.get(Part.KAFKA);
@@ -97,8 +86,6 @@ public final class AccessCommand implements Callable<Integer> {
                     List.of(hadron / kafka),
                     new Bar.RatioAtLeast(1));
         }
-        output.json(findings.summary());
-        return findings.holds() ? 0 : 1;
     }
 
     private void measure(Part part, AccessRun run) throws IOException {

@@ -19,7 +19,10 @@ public sealed interface Bar {
     /** No condition: the value is shown for information. */
     record None() implements Bar {}
 
-    default boolean holds(double hadron, double other) {
+    /** Judges a single figure, which may itself be a ratio. */
+default boolean holds(double figure) { return holds(figure, 1); }
+
+default boolean holds(double hadron, double other) {
         return switch (this) {
             case RatioAtLeast(double limit) -> hadron >= limit * other;
             case RatioAtMost(double limit) -> hadron <= limit * other;

@@ -1,17 +1,13 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.output.FormOption;
 import io.hadron.client.HadronClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code hadron bench compaction}. */
@@ -22,7 +18,7 @@ import picocli.CommandLine.Option;
             "Fills a stream, turns key compaction on, and measures time, disk use and the latency of another stream.",
             "Starts its own node with a heap of 256 MiB. Exits with 0 if all conditions (bars) are met."
         })
-public final class CompactionCommand implements Callable<Integer> {
+public final class CompactionCommand extends PartsCommand {
     private static final double MIB = 1 << 20;
     private static final int MOST_STORE_MIB = 400;
 
@@ -57,7 +53,6 @@ public final class CompactionCommand implements Callable<Integer> {
                     "Directory for data, with at least 15 GB of free space (default: a temporary directory).")
     @Nullable Path workDir;
 
-    @Mixin FormOption output = new FormOption();
 
     @Override
     public Integer call() throws IOException {
@@ -65,11 +60,10 @@ public final class CompactionCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--mib must be 1 to 2^20, --keys 1 to 2^30, and --seconds at least 1");
         }
-        Path script = HadronLauncher.script();
-        Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
-        Path work =
-                Files.createTempDirectory(Files.createDirectories(parent), "hadron-compaction")
-                        .toRealPath();
+        return judge(workDir, this::measure); }
+
+private void measure(Path work, Findings findings) {
+Path script = HadronLauncher.script();
         // The reserve is a file without data.
         Launcher launcher =
                 new HadronLauncher(
@@ -77,22 +71,12 @@ public final class CompactionCommand implements Callable<Integer> {
                         ", reserve: 0B, retentionInterval: 1s",
                         1,
                         Map.of("HADRON_HEAP", "-Xmx256m"));
-        Findings findings = new Findings(output.text());
-        try {
             for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
                 try (Broker broker = launcher.start(Directories.fresh(work, "part"), true);
                         HadronClient client = HadronClient.connect(broker.url())) {
                     switch (part) {
                         case SPACE -> space(broker, new CompactionLoad(client, 100_000), findings);
-                        case KEYS -> keys(broker, new CompactionLoad(client, keys), findings);
-                    }
-                }
-            }
-        } finally {
-            Directories.delete(work);
-        }
-        output.json(findings.summary());
-        return findings.holds() ? 0 : 1;
+                        case KEYS -> keys(broker, new CompactionLoad(client, keys), findings); } } }
     }
 
     private void space(Broker broker, CompactionLoad load, Findings findings) {

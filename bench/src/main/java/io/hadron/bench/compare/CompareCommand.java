@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.output.FormOption;
 import io.hadron.bench.output.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -39,11 +41,6 @@ public final class CompareCommand implements Callable<Integer> {
             "NATS: not measured, since nats-server is not on the PATH (Debian installs it in"
                     + " /usr/sbin)";
 
-    /** Output formats. */
-    enum ReportForm {
-        TABLE,
-        JSON
-    }
 
     /** The clients that can load Hadron. */
     enum Client {
@@ -105,11 +102,7 @@ public final class CompareCommand implements Callable<Integer> {
             description = "Skip one of the brokers: hadron, kafka, nats or rabbitmq.")
     @Nullable Side skip;
 
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "table",
-            description = "table or json (${DEFAULT-VALUE}).")
-    ReportForm form = ReportForm.TABLE;
+    @Mixin FormOption output = new FormOption();
 
     @Option(names = "--report", description = "Write a Markdown report to this file.")
     @Nullable Path report;
@@ -149,10 +142,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
         Path home = Path.of(System.getProperty("hadron.home", "."));
         Path script = HadronLauncher.script();
-        Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
-        Path work =
-                Files.createTempDirectory(Files.createDirectories(parent), "hadron-compare")
-                        .toRealPath();
+        Path work = Directories.temporary(workDir, "compare");
         Comparison.Settings settings =
                 new Comparison.Settings(
                         rounds > 0 ? rounds : quick ? QUICK_ROUNDS : ROUNDS,
@@ -166,10 +156,7 @@ public final class CompareCommand implements Callable<Integer> {
             }
             Report result = compare(home, script, settings);
             System.out.println(
-                    switch (form) {
-                        case TABLE -> result.table();
-                        case JSON -> result.json();
-                    });
+                    output.isJson() ? result.json() : result.table());
             if (report != null) {
                 Files.writeString(report, result.markdown());
             }
@@ -200,11 +187,11 @@ public final class CompareCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--only matches no measurement; try produce, consume, tx or latency");
         }
-        Findings findings = new Findings(form == ReportForm.JSON ? System.err : System.out);
+        Findings findings = new Findings(output.text());
         try (var comparison = new KafkaClientComparison(settings, findings)) {
             comparison.run(script, KafkaLauncher.resolve(home, 1), steps, warmRounds);
         }
-        if (form == ReportForm.JSON) {
+        if (output.isJson()) {
             System.out.println(Json.pretty(findings.summary()));
         }
         return findings.holds();

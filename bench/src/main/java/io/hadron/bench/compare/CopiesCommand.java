@@ -1,17 +1,13 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.output.FormOption;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code hadron bench copies}. */
@@ -22,7 +18,7 @@ import picocli.CommandLine.Option;
             "Measures mirrors, promotion, backup and restore.",
             "Starts two nodes of its own. Exits with 0 if all conditions (bars) are met."
         })
-public final class CopiesCommand implements Callable<Integer> {
+public final class CopiesCommand extends PartsCommand {
     enum Part {
         NEAR,
         FAR,
@@ -45,27 +41,16 @@ public final class CopiesCommand implements Callable<Integer> {
                     "Directory for data, with room for five times --mib (default: a temporary directory).")
     @Nullable Path workDir;
 
-    @Mixin FormOption output = new FormOption();
 
     @Override
     public Integer call() throws IOException {
         if (mib < 1 || mib > 1 << 14) {
             throw new IllegalArgumentException("--mib must be 1 to 16384");
         }
-        Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
-        Path work =
-                Files.createTempDirectory(Files.createDirectories(parent), "hadron-copies")
-                        .toRealPath();
-        Findings findings = new Findings(output.text());
-        try {
-            for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
-                measure(part, work, findings);
-            }
-        } finally {
-            Directories.delete(work);
-        }
-        output.json(findings.summary());
-        return findings.holds() ? 0 : 1;
+        return judge(workDir, this::measure); }
+
+private void measure(Path work, Findings findings) throws IOException {
+for (Part part : only.isEmpty() ? List.of(Part.values()) : only) { measure(part, work, findings); }
     }
 
     private void measure(Part part, Path work, Findings findings) throws IOException {

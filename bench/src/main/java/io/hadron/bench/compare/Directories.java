@@ -8,12 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import org.jspecify.annotations.Nullable;
 
 /** Handles directories whose files may change at the same time. */
 public final class Directories {
     private Directories() {}
 
-    public static Path fresh(Path parent, String name) {
+    /** Creates the directory of a command; by default in the system's temporary directory. */
+public static Path temporary(@Nullable Path parent, String command) throws IOException {
+Path in = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
+return Files.createTempDirectory(Files.createDirectories(in), "hadron-" + command).toRealPath(); }
+
+public static Path fresh(Path parent, String name) {
         Path dir = parent.resolve(name);
         delete(dir);
         try {

@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.output.FormOption;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class Findings {
                         samples.min(),
                         samples.max(),
                         bar.text(),
-                        bar.holds(samples.median(), 1));
+                        bar.holds(samples.median()));
         figures.add(figure);
         out.printf("%-58s %10.3f", name, figure.median());
         if (values.size() > 1) {
@@ -55,7 +56,10 @@ public final class Findings {
         return problems.isEmpty() && figures.stream().allMatch(Figure::holds);
     }
 
-    public Summary summary() {
+    /** Prints the JSON if it is wanted, and returns the exit code. */
+public int finish(FormOption output) { output.json(summary()); return holds() ? 0 : 1; }
+
+public Summary summary() {
         return new Summary(List.copyOf(figures), List.copyOf(problems));
     }
 }

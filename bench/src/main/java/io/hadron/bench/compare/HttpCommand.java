@@ -1,19 +1,12 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.output.FormOption;
 import io.hadron.launch.LocalPorts;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The command {@code hadron bench http}. */
 @Command(
@@ -23,7 +16,7 @@ import picocli.CommandLine.Spec;
             "Measures the HTTP API against the native protocol, and the cost of open consoles. Starts its own node.",
             "Exits with 0 if all conditions (bars) are met and no load was disturbed."
         })
-public final class HttpCommand implements Callable<Integer> {
+public final class HttpCommand extends PartsCommand {
     enum Part {
         NDJSON,
         SINGLE,
@@ -47,8 +40,6 @@ public final class HttpCommand implements Callable<Integer> {
             description = "Length of a load beside consoles (${DEFAULT-VALUE}).")
     int seconds = 6;
 
-    @Mixin FormOption output = new FormOption();
-    @Spec CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException {
@@ -58,16 +49,7 @@ public final class HttpCommand implements Callable<Integer> {
         settings.records = records;
         settings.seconds = seconds;
         settings.check(spec.commandLine());
-        Path script = HadronLauncher.script();
-        Path work = Files.createTempDirectory("hadron-http").toRealPath();
-        Findings findings = new Findings(output.text());
-        try (WarmPages memory = WarmPages.in(work, false)) {
-            measure(new AccessRun(settings, script, work, memory, findings));
-        } finally {
-            Directories.delete(work);
-        }
-        output.json(findings.summary());
-        return findings.holds() ? 0 : 1;
+        return judge(null, (work, findings) -> { try (WarmPages memory = WarmPages.in(work, false)) { measure(new AccessRun(settings, HadronLauncher.script(), work, memory, findings)); } });
     }
 
     private void measure(AccessRun run) throws IOException {

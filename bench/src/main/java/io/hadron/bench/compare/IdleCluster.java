@@ -59,7 +59,7 @@ final class IdleCluster {
                                     + " partitions with three replicas were made",
                             "% of one core",
                             samples(broker),
-                            new Samples(List.of()),
+                            
                             OF_ONE_CORE));
         } finally {
             Directories.delete(dir);

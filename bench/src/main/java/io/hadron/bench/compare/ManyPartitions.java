@@ -62,7 +62,7 @@ public final class ManyPartitions {
                             "100,000 partitions: processor time of three nodes at rest",
                             "% of one core",
                             IdleCluster.samples(broker),
-                            new Samples(List.of()),
+                            
                             new Bar.ValueAtMost(10)));
             add(
                     "memory",
@@ -178,8 +178,8 @@ public final class ManyPartitions {
                         "partitions-" + id,
                         "100,000 partitions: " + title,
                         unit,
-                        new Samples(List.of(figure)),
-                        new Samples(List.of()),
+                        figure,
+                        
                         bar));
     }
 

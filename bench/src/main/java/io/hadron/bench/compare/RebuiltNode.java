@@ -59,13 +59,13 @@ final class RebuiltNode {
                 HadronClient client = HadronClient.connect(broker.url())) {
             Outcome outcome = measure(dir, broker, client);
             return List.of(
-                    row(
+                    new Row(
                             "rebuild-copy",
                             "filling the disk of a new node, while producers go on",
                             "MiB/s",
                             outcome.copiedMibPerSecond,
                             MIB_PER_SECOND),
-                    row(
+                    new Row(
                             "rebuild-clients",
                             "producers' rate meanwhile",
                             "% of before",
@@ -76,9 +76,6 @@ final class RebuiltNode {
         }
     }
 
-    private static Row row(String id, String title, String unit, double figure, Bar bar) {
-        return new Row(id, title, unit, new Samples(List.of(figure)), new Samples(List.of()), bar);
-    }
 
     private Outcome measure(Path dir, Broker broker, HadronClient client) {
         try (HadronDriver driver = new HadronDriver(spec(broker), new AccessOptions());

@@ -135,14 +135,14 @@ final class RetentionCheck {
             double late = new Samples(reads.subList(reads.size() - part, reads.size())).median();
             double most = disk.stream().mapToDouble(Double::doubleValue).max().orElse(Double.NaN);
             return List.of(
-                    row("retention-disk", "most disk use / retention limit", "x", most, DISK),
-                    row(
+                    new Row("retention-disk", "most disk use / retention limit", "x", most, DISK),
+                    new Row(
                             "retention-read",
                             "reading the oldest record: last quarter / second quarter",
                             "x",
                             late / early,
                             FLAT),
-                    row(
+                    new Row(
                             "retention-read-ms",
                             "the same in the last quarter",
                             "ms",
@@ -150,9 +150,5 @@ final class RetentionCheck {
                             new Bar.None()));
         }
 
-        private static Row row(String id, String title, String unit, double value, Bar bar) {
-            return new Row(
-                    id, title, unit, new Samples(List.of(value)), new Samples(List.of()), bar);
-        }
     }
 }

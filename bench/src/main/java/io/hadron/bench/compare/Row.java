@@ -1,6 +1,7 @@
 package io.hadron.bench.compare;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * One line of a report.
@@ -20,7 +21,12 @@ record Row(
         this(id, title, unit, hadron, kafka, bar, Side.KAFKA);
     }
 
-    /** Returns Hadron's median divided by the other one; NaN = a value is missing. */
+    /** Creates a line without another broker. */
+Row(String id, String title, String unit, Samples hadron, Bar bar) { this(id, title, unit, hadron, new Samples(List.of()), bar); }
+
+Row(String id, String title, String unit, double figure, Bar bar) { this(id, title, unit, new Samples(List.of(figure)), bar); }
+
+/** Returns Hadron's median divided by the other one; NaN = a value is missing. */
     @JsonProperty
     double ratio() {
         return hadron.median() / other.median();

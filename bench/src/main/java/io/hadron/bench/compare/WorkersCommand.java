@@ -1,21 +1,15 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.output.FormOption;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ChangeSet;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command {@code hadron bench workers}. */
 @Command(
@@ -25,7 +19,7 @@ import picocli.CommandLine.Spec;
             "Measures workers, and Kafka Connect beside them. Starts its own node and workers.",
             "Exits with 0 if all conditions (bars) are met."
         })
-public final class WorkersCommand implements Callable<Integer> {
+public final class WorkersCommand extends PartsCommand {
     enum Part {
         TURNS,
         LINES,
@@ -46,8 +40,6 @@ public final class WorkersCommand implements Callable<Integer> {
     @Option(names = "--no-connect", description = "Leave out Kafka Connect, which Maven downloads.")
     boolean withoutConnect;
 
-    @Mixin FormOption output = new FormOption();
-    @Spec CommandSpec spec = CommandSpec.create();
 
     private final Path home = Path.of(System.getProperty("hadron.home", "."));
 
@@ -56,9 +48,10 @@ public final class WorkersCommand implements Callable<Integer> {
         if (rounds < 1 || rounds > 10) {
             throw new ParameterException(spec.commandLine(), "--rounds must be 1 to 10");
         }
-        Path script = HadronLauncher.script();
-        Path work = Files.createTempDirectory("hadron-workers").toRealPath();
-        Findings findings = new Findings(output.text());
+        return judge(null, this::measure); }
+
+private void measure(Path work, Findings findings) throws IOException {
+Path script = HadronLauncher.script();
         try (Broker node =
                         new HadronLauncher(script, "", 1)
                                 .start(Directories.fresh(work, "node"), true);
@@ -81,11 +74,7 @@ public final class WorkersCommand implements Callable<Integer> {
                                 rounds,
                                 findings));
             }
-        } finally {
-            Directories.delete(work);
         }
-        output.json(findings.summary());
-        return findings.holds() ? 0 : 1;
     }
 
     private void measure(Part part, WorkerRun run) throws IOException {

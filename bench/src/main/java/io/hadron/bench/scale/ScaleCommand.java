@@ -36,7 +36,6 @@ public final class ScaleCommand implements Callable<Integer> {
                 "placing " + sizes.partitions + " partitions on " + sizes.nodes + " nodes");
         Findings findings = new Findings(output.text());
         new ScaleRun(sizes, findings).play();
-        output.json(findings.summary());
-        return findings.holds() ? 0 : 1;
+        return findings.finish(output);
     }
 }
