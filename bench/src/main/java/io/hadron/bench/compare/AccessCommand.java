@@ -53,10 +53,11 @@ public final class AccessCommand extends PartsCommand {
     @Override
     public Integer call() throws IOException {
         settings.check(spec.commandLine());
-        return judge(workDir, this::measure); }
+        return judge(workDir, this::measure);
+    }
 
-private void measure(Path work, Findings findings) throws IOException {
-Path script = HadronLauncher.script();
+    private void measure(Path work, Findings findings) throws IOException {
+        Path script = HadronLauncher.script();
         try (WarmPages memory = WarmPages.in(work, !coldPages)) {
             for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
                 String name = part.name().toLowerCase(Locale.ROOT);

@@ -20,9 +20,11 @@ public sealed interface Bar {
     record None() implements Bar {}
 
     /** Judges a single figure, which may itself be a ratio. */
-default boolean holds(double figure) { return holds(figure, 1); }
+    default boolean holds(double figure) {
+        return holds(figure, 1);
+    }
 
-default boolean holds(double hadron, double other) {
+    default boolean holds(double hadron, double other) {
         return switch (this) {
             case RatioAtLeast(double limit) -> hadron >= limit * other;
             case RatioAtMost(double limit) -> hadron <= limit * other;

@@ -90,26 +90,10 @@ final class ClusterSessions {
     }
 
     private List<Step> latency() {
-        int seconds = quick ? 10 : 20;
+        String how = "fsync, Kafka without";
         List<Step> steps = new ArrayList<>();
-        for (int rate : new int[] {5_000, 20_000}) {
-            List<String> arguments =
-                    new ArrayList<>(
-                            Sessions.produce(
-                                    (long) rate * seconds, rate * 5L, "64KiB", "none", "random"));
-            arguments.addAll(List.of("--rate", Integer.toString(rate)));
-            steps.add(
-                    new Step(
-                                    "latency-" + rate,
-                                    "p99 ack latency at "
-                                            + rate
-                                            + " records/s, fsync, Kafka without",
-                                    Metric.P99_MS,
-                                    rate == 5_000 ? SAME_LATENCY : new Bar.RatioAtMost(0.3),
-                                    List.of(),
-                                    arguments)
-                            .withCpu(rate == 5_000 ? Sessions.LESS_CPU : new Bar.None()));
-        }
+        steps.add(Sessions.latency(quick, "latency", how, 5_000, SAME_LATENCY));
+        steps.add(Sessions.latency(quick, "latency", how, 20_000, new Bar.RatioAtMost(0.3)));
         List<String> single =
                 new ArrayList<>(Sessions.produce(20_000, 40_000, "64KiB", "none", "random"));
         single.addAll(List.of("--one-by-one", "--linger", "0ms"));

@@ -1,5 +1,7 @@
 package io.hadron.bench.compare;
 
+import static io.hadron.bench.load.Elapsed.secondsSince;
+
 import io.hadron.client.HadronClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,17 +55,17 @@ public final class CompactionCommand extends PartsCommand {
                     "Directory for data, with at least 15 GB of free space (default: a temporary directory).")
     @Nullable Path workDir;
 
-
     @Override
     public Integer call() throws IOException {
         if (mib < 1 || mib > 1 << 20 || keys < 1 || keys > 1 << 30 || seconds < 1) {
             throw new IllegalArgumentException(
                     "--mib must be 1 to 2^20, --keys 1 to 2^30, and --seconds at least 1");
         }
-        return judge(workDir, this::measure); }
+        return judge(workDir, this::measure);
+    }
 
-private void measure(Path work, Findings findings) {
-Path script = HadronLauncher.script();
+    private void measure(Path work, Findings findings) {
+        Path script = HadronLauncher.script();
         // The reserve is a file without data.
         Launcher launcher =
                 new HadronLauncher(
@@ -71,12 +73,15 @@ Path script = HadronLauncher.script();
                         ", reserve: 0B, retentionInterval: 1s",
                         1,
                         Map.of("HADRON_HEAP", "-Xmx256m"));
-            for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
-                try (Broker broker = launcher.start(Directories.fresh(work, "part"), true);
-                        HadronClient client = HadronClient.connect(broker.url())) {
-                    switch (part) {
-                        case SPACE -> space(broker, new CompactionLoad(client, 100_000), findings);
-                        case KEYS -> keys(broker, new CompactionLoad(client, keys), findings); } } }
+        for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
+            try (Broker broker = launcher.start(Directories.fresh(work, "part"), true);
+                    HadronClient client = HadronClient.connect(broker.url())) {
+                switch (part) {
+                    case SPACE -> space(broker, new CompactionLoad(client, 100_000), findings);
+                    case KEYS -> keys(broker, new CompactionLoad(client, keys), findings);
+                }
+            }
+        }
     }
 
     private void space(Broker broker, CompactionLoad load, Findings findings) {
@@ -114,9 +119,5 @@ Path script = HadronLauncher.script();
         findings.add("keys: until the log is clean, s", List.of(secondsSince(start)));
         findings.add("keys: resident memory afterwards, MiB", List.of(broker.residentMib()));
         load.verify(findings);
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 }

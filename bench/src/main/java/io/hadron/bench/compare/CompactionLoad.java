@@ -1,5 +1,7 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.load.BenchDocument;
+import io.hadron.bench.load.BulkPublish;
 import io.hadron.bench.load.Pace;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
@@ -47,31 +49,21 @@ final class CompactionLoad {
     }
 
     private void declare(String stream, String more) {
-        String yaml =
-                "{kind: Stream, metadata: {name: %s}, spec: {partitions: 1%s}}"
-                        .formatted(stream, more);
-        client.admin()
-                .apply(
-                        ChangeSet.of("bench.yaml", yaml)
-                                .withAllowDataLoss(
-                                        more.isEmpty()
-                                                ? List.of()
-                                                : List.of("Stream/default/" + stream)));
+        List<String> losing = more.isEmpty() ? List.of() : List.of("Stream/default/" + stream);
+        ChangeSet change = BenchDocument.of("Stream", stream, "partitions: 1" + more);
+        client.admin().apply(change.withAllowDataLoss(losing));
     }
 
     /** Writes each key once, and then random keys. */
     void fill(int count, int valueBytes) {
-        ReceiptCallback callback = ReceiptCallback.of(STREAM, _ -> {}, failure::set);
-        try (Publisher publisher = client.publisher(STREAM)) {
-            while (records < count && failure.get() == null) {
-                int key = records < newest.length ? records : random.nextInt(newest.length);
-                newest[key] = ++records;
-                byte[] value = ByteBuffer.wrap(value(valueBytes)).putInt(records).array();
-                publisher.publish(Event.record(null, value).key(Integer.toString(key)), callback);
-            }
-            publisher.flush();
-        }
-        requireNoFailure();
+        BulkPublish.send(client, STREAM, count - records, _ -> next(valueBytes));
+    }
+
+    private Event next(int valueBytes) {
+        int key = records < newest.length ? records : random.nextInt(newest.length);
+        newest[key] = ++records;
+        byte[] value = ByteBuffer.wrap(value(valueBytes)).putInt(records).array();
+        return Event.record(null, value).key(Integer.toString(key));
     }
 
     private byte[] value(int bytes) {

@@ -41,7 +41,6 @@ public final class CompareCommand implements Callable<Integer> {
             "NATS: not measured, since nats-server is not on the PATH (Debian installs it in"
                     + " /usr/sbin)";
 
-
     /** The clients that can load Hadron. */
     enum Client {
         HADRON,
@@ -155,8 +154,7 @@ public final class CompareCommand implements Callable<Integer> {
                 return withKafkaClient(home, script, settings) ? OK : FAILED;
             }
             Report result = compare(home, script, settings);
-            System.out.println(
-                    output.isJson() ? result.json() : result.table());
+            System.out.println(output.isJson() ? result.json() : result.table());
             if (report != null) {
                 Files.writeString(report, result.markdown());
             }

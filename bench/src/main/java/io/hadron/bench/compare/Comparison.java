@@ -37,7 +37,9 @@ final class Comparison {
     void run(List<Session> sessions) {
         try (WarmPages memory = WarmPages.in(settings.work(), settings.warmPages())) {
             for (Session session : sessions) {
-                new Rounds(0, settings.rounds(), Rounds.Order.FIXED).run(launchers, (side, round) -> round(session, round + 1, side, memory)).forEach(ofSide -> ofSide.forEach(measured::addAll));
+                new Rounds(0, settings.rounds(), Rounds.Order.FIXED)
+                        .run(launchers, (side, round) -> round(session, round + 1, side, memory))
+                        .forEach(ofSide -> ofSide.forEach(measured::addAll));
             }
             if (memory.isLost()) {
                 problems.add(
@@ -60,8 +62,10 @@ final class Comparison {
 
     private List<Series> round(Session session, int round, Launcher launcher, WarmPages memory) {
         List<Step> steps = session.steps(launcher.side());
-        if (steps.isEmpty()) { return List.of(); }
-List<Series> done = new ArrayList<>();
+        if (steps.isEmpty()) {
+            return List.of();
+        }
+        List<Series> done = new ArrayList<>();
         Path dir = Directories.fresh(settings.work(), session.id() + "-" + launcher.side());
         if (!steps.stream().allMatch(step -> step.metric().isLatency())) {
             memory.touch();
@@ -74,7 +78,8 @@ List<Series> done = new ArrayList<>();
         try (Broker broker = launcher.start(dir, fsync);
                 LoadRunner runner = new LoadRunner(launcher, broker, fsync, dir, memory)) {
             for (Step step : steps) {
-                done.add(Series.run(
+                done.add(
+                        Series.run(
                                 step.metric(),
                                 settings.loads(),
                                 step.equals(steps.getFirst()),
@@ -85,7 +90,8 @@ List<Series> done = new ArrayList<>();
             progress.accept("FAILED " + problem);
             problems.add(problem);
         }
-        Directories.delete(dir); return done;
+        Directories.delete(dir);
+        return done;
     }
 
     private Measurement load(LoadRunner runner, Step step, int round) {

@@ -41,16 +41,18 @@ public final class CopiesCommand extends PartsCommand {
                     "Directory for data, with room for five times --mib (default: a temporary directory).")
     @Nullable Path workDir;
 
-
     @Override
     public Integer call() throws IOException {
         if (mib < 1 || mib > 1 << 14) {
             throw new IllegalArgumentException("--mib must be 1 to 16384");
         }
-        return judge(workDir, this::measure); }
+        return judge(workDir, this::measure);
+    }
 
-private void measure(Path work, Findings findings) throws IOException {
-for (Part part : only.isEmpty() ? List.of(Part.values()) : only) { measure(part, work, findings); }
+    private void measure(Path work, Findings findings) throws IOException {
+        for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
+            measure(part, work, findings);
+        }
     }
 
     private void measure(Part part, Path work, Findings findings) throws IOException {

@@ -1,23 +1,20 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.load.BenchDocument;
+import io.hadron.bench.load.BulkPublish;
 import io.hadron.bench.load.Pace;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
 import io.hadron.client.Message;
-import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
-import io.hadron.client.ReceiptCallback;
 import io.hadron.client.StartAt;
 import io.hadron.client.Transaction;
-import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +23,6 @@ final class CopyLoad {
     private static final int RATE = 5_000;
 
     private final HadronClient source;
-    private final AtomicReference<HadronException> failure = new AtomicReference<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
     CopyLoad(HadronClient source) {
@@ -34,12 +30,7 @@ final class CopyLoad {
     }
 
     static void declare(HadronClient client, String kind, String name, String spec) {
-        client.admin()
-                .apply(
-                        ChangeSet.of(
-                                "bench.yaml",
-                                "{kind: %s, metadata: {name: %s}, spec: {%s}}"
-                                        .formatted(kind, name, spec)));
+        client.admin().apply(BenchDocument.of(kind, name, spec));
     }
 
     /** Returns the sum of the committed ends. */
@@ -60,20 +51,14 @@ final class CopyLoad {
     }
 
     private void publish(String stream, int records, @Nullable Pace pace) {
-        ReceiptCallback callback = ReceiptCallback.of(stream, _ -> {}, failure::set);
-        try (Publisher publisher = source.publisher(stream)) {
-            for (int i = 0; i < records && failure.get() == null; i++) {
-                byte[] value = new byte[1024];
-                random.nextBytes(value);
-                ByteBuffer.wrap(value).putLong(pace == null ? 0 : pace.await(i));
-                publisher.publish(Event.record(null, value).key(Integer.toString(i)), callback);
-            }
-            publisher.flush();
-        }
-        HadronException failed = failure.get();
-        if (failed != null) {
-            throw failed;
-        }
+        BulkPublish.send(source, stream, records, i -> record(i, pace));
+    }
+
+    private Event record(int number, @Nullable Pace pace) {
+        byte[] value = new byte[1024];
+        random.nextBytes(value);
+        ByteBuffer.wrap(value).putLong(pace == null ? 0 : pace.await(number));
+        return Event.record(null, value).key(Integer.toString(number));
     }
 
     /** Returns the p99 from a record's due time to its reader on the mirror, in milliseconds. */

@@ -1,6 +1,7 @@
 package io.hadron.bench.compare;
 
 import static io.hadron.bench.compare.CopyLoad.declare;
+import static io.hadron.bench.load.Elapsed.secondsSince;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ObjectRef;
@@ -145,10 +146,6 @@ final class CopyRun implements AutoCloseable {
             child.succeed();
         }
         return secondsSince(start);
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
     }
 
     @Override

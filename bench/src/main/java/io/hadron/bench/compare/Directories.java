@@ -15,15 +15,25 @@ public final class Directories {
     private Directories() {}
 
     /** Creates the directory of a command; by default in the system's temporary directory. */
-public static Path temporary(@Nullable Path parent, String command) throws IOException {
-Path in = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
-return Files.createTempDirectory(Files.createDirectories(in), "hadron-" + command).toRealPath(); }
+    public static Path temporary(@Nullable Path parent, String command) throws IOException {
+        Path in = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
+        return Files.createTempDirectory(Files.createDirectories(in), "hadron-" + command)
+                .toRealPath();
+    }
 
-public static Path fresh(Path parent, String name) {
+    public static Path fresh(Path parent, String name) {
         Path dir = parent.resolve(name);
         delete(dir);
         try {
             return Files.createDirectories(dir);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

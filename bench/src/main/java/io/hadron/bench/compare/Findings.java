@@ -57,9 +57,12 @@ public final class Findings {
     }
 
     /** Prints the JSON if it is wanted, and returns the exit code. */
-public int finish(FormOption output) { output.json(summary()); return holds() ? 0 : 1; }
+    public int finish(FormOption output) {
+        output.json(summary());
+        return holds() ? 0 : 1;
+    }
 
-public Summary summary() {
+    public Summary summary() {
         return new Summary(List.copyOf(figures), List.copyOf(problems));
     }
 }

@@ -3,9 +3,6 @@ package io.hadron.bench.compare;
 import io.hadron.launch.Jvm;
 import io.hadron.launch.LocalPorts;
 import io.hadron.launch.NodeCommand;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +145,7 @@ public final class HadronLauncher implements Launcher {
     }
 
     private Child start(Path dir, int node, String text) {
-        write(configFile(dir, node), text);
+        Directories.write(configFile(dir, node), text);
         return restart(dir, node);
     }
 
@@ -176,13 +173,5 @@ public final class HadronLauncher implements Launcher {
             arguments.addAll(List.of("--replicas", REPLICAS, "--acks", "majority"));
         }
         return arguments;
-    }
-
-    private static void write(Path file, String text) {
-        try {
-            Files.writeString(file, text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -8,8 +8,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.Proxy;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.DoubleStream;
 
 /**
  * The API of a node on this machine. The JDK's clients would be measured along: one probes a kept
@@ -18,6 +21,19 @@ import java.nio.charset.StandardCharsets;
 public record HttpApi(int port) {
     Connection connect() throws IOException {
         return new Connection(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    /** Returns the values of a metric, one for each set of labels. */
+    public DoubleStream metric(String name) {
+        URI page = URI.create("http://127.0.0.1:" + port + "/metrics");
+        try (InputStream in = page.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Sends one request at a time. Any status but 200 throws. */

@@ -40,7 +40,6 @@ public final class HttpCommand extends PartsCommand {
             description = "Length of a load beside consoles (${DEFAULT-VALUE}).")
     int seconds = 6;
 
-
     @Override
     public Integer call() throws IOException {
         AccessSettings settings = new AccessSettings();
@@ -49,7 +48,15 @@ public final class HttpCommand extends PartsCommand {
         settings.records = records;
         settings.seconds = seconds;
         settings.check(spec.commandLine());
-        return judge(null, (work, findings) -> { try (WarmPages memory = WarmPages.in(work, false)) { measure(new AccessRun(settings, HadronLauncher.script(), work, memory, findings)); } });
+        return judge(
+                null,
+                (work, findings) -> {
+                    try (WarmPages memory = WarmPages.in(work, false)) {
+                        measure(
+                                new AccessRun(
+                                        settings, HadronLauncher.script(), work, memory, findings));
+                    }
+                });
     }
 
     private void measure(AccessRun run) throws IOException {

@@ -1,5 +1,7 @@
 package io.hadron.bench.compare;
 
+import static io.hadron.bench.load.Elapsed.seconds;
+
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
@@ -89,12 +91,20 @@ record HttpPublishing(AccessRun run, Broker node, HttpApi api) {
             DoubleSupplier direct,
             DoubleSupplier overHttp,
             DoubleBinaryOperator relation) {
-        List<List<Double>> both = Rounds.alternating(run.settings().warmPairs, run.settings().pairs).run(List.of(direct, overHttp), (side, pair) -> {
-if (side.equals(direct)) { System.err.println("  " + name + ", " + Rounds.name(pair)); }
-return side.getAsDouble(); });
-run.findings().add(name + ", native", both.getFirst());
-run.findings().add(name + ", HTTP", both.getLast());
-return Rounds.paired(both.getFirst(), both.getLast(), relation); }
+        List<List<Double>> both =
+                Rounds.alternating(run.settings().warmPairs, run.settings().pairs)
+                        .run(
+                                List.of(direct, overHttp),
+                                (side, pair) -> {
+                                    if (side.equals(direct)) {
+                                        System.err.println("  " + name + ", " + Rounds.name(pair));
+                                    }
+                                    return side.getAsDouble();
+                                });
+        run.findings().add(name + ", native", both.getFirst());
+        run.findings().add(name + ", HTTP", both.getLast());
+        return Rounds.paired(both.getFirst(), both.getLast(), relation);
+    }
 
     private void pub(Path lines) {
         Path log = run.dir().resolve("pub.log");
@@ -138,11 +148,5 @@ return Rounds.paired(both.getFirst(), both.getLast(), relation); }
                                 .mapToObj(_ -> seconds(call) * 1e3)
                                 .toList())
                 .median();
-    }
-
-    private static double seconds(Runnable work) {
-        long begin = System.nanoTime();
-        work.run();
-        return (System.nanoTime() - begin) / 1e9;
     }
 }

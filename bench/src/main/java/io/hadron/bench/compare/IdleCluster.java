@@ -59,7 +59,6 @@ final class IdleCluster {
                                     + " partitions with three replicas were made",
                             "% of one core",
                             samples(broker),
-                            
                             OF_ONE_CORE));
         } finally {
             Directories.delete(dir);

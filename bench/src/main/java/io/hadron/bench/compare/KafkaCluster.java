@@ -1,9 +1,6 @@
 package io.hadron.bench.compare;
 
 import io.hadron.launch.LocalPorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +24,8 @@ final class KafkaCluster {
         try {
             for (Ports node : all) {
                 Path config = dir.resolve("server-" + node.id + ".properties");
-                write(config, properties(dir.resolve("data/node-" + node.id), node, all));
+                Directories.write(
+                        config, properties(dir.resolve("data/node-" + node.id), node, all));
                 launcher.format(config, cluster, List.of());
                 started.add(launcher.launch(config, dir.resolve("broker-" + node.id + ".log")));
             }
@@ -66,13 +64,5 @@ final class KafkaCluster {
         auto.create.topics.enable=false
         """
                 .formatted(node.id, voters, node.broker, node.controller, data);
-    }
-
-    static void write(Path file, String text) {
-        try {
-            Files.writeString(file, text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

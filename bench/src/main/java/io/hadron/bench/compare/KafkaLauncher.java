@@ -2,7 +2,6 @@ package io.hadron.bench.compare;
 
 import io.hadron.launch.LocalPorts;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -156,11 +154,7 @@ ssl.cipher.suites=TLS_AES_128_GCM_SHA256
 
     /** Writes the configuration and formats the data directory. */
     void format(Path config, Path data, int port) {
-        try {
-            Files.writeString(config, properties(data, port, LocalPorts.free()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Directories.write(config, properties(data, port, LocalPorts.free()));
         format(config, clusterId(), List.of("--standalone"));
     }
 
@@ -203,19 +197,6 @@ ssl.cipher.suites=TLS_AES_128_GCM_SHA256
         auto.create.topics.enable=false
         """
                 .formatted(port, controllerPort, data);
-    }
-
-    /** Returns the port in a configuration written by {@link #format}. */
-    static int port(Path config) {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(config)) {
-            properties.load(reader);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        String listeners = properties.getProperty("listeners");
-        String first = listeners.substring(0, listeners.indexOf(','));
-        return Integer.parseInt(first.substring(first.lastIndexOf(':') + 1));
     }
 
     static String clusterId() {

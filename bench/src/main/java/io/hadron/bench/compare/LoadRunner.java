@@ -79,7 +79,7 @@ final class LoadRunner implements AutoCloseable {
             Rest.ofSyncs(dir);
         }
         Runnable endOtherWork = variant.beside().get();
-        double cpuBefore = Rest.cpu(target);
+        double cpuBefore = target.cpuSeconds();
         OtherLoad othersBefore = OtherLoad.now();
         loads.tell("");
         await(Marker.END.line());
@@ -87,7 +87,7 @@ final class LoadRunner implements AutoCloseable {
         double mib = target.residentMib();
         endOtherWork.run();
         Rest.ofBroker(target);
-        double cpuAfter = Rest.cpu(target);
+        double cpuAfter = target.cpuSeconds();
         loads.tell("");
         return new Measurement(
                 step.id(),

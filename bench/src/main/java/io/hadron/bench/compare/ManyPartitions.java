@@ -1,15 +1,17 @@
 package io.hadron.bench.compare;
 
+import static io.hadron.bench.load.Elapsed.seconds;
+import static io.hadron.bench.load.Elapsed.secondsSince;
+
+import io.hadron.bench.load.BulkPublish;
 import io.hadron.bench.load.Payload;
 import io.hadron.bench.load.PayloadKind;
 import io.hadron.bench.restart.KilledNode;
 import io.hadron.bench.restart.ManyStreams;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
-import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.FeatureLevel;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 
 /** Measures three nodes with as many partitions as a cluster may have, each with three replicas. */
@@ -62,7 +63,6 @@ public final class ManyPartitions {
                             "100,000 partitions: processor time of three nodes at rest",
                             "% of one core",
                             IdleCluster.samples(broker),
-                            
                             new Bar.ValueAtMost(10)));
             add(
                     "memory",
@@ -173,14 +173,7 @@ public final class ManyPartitions {
 
     private void add(String id, String title, String unit, Bar bar, double figure) {
         System.err.printf(Locale.ROOT, "100,000 partitions: %s: %.1f %s%n", title, figure, unit);
-        rows.add(
-                new Row(
-                        "partitions-" + id,
-                        "100,000 partitions: " + title,
-                        unit,
-                        figure,
-                        
-                        bar));
+        rows.add(new Row("partitions-" + id, "100,000 partitions: " + title, unit, figure, bar));
     }
 
     /** The stream is deleted afterwards, since its partitions would exceed the cluster's limit. */
@@ -202,35 +195,17 @@ public final class ManyPartitions {
         PublisherOptions options =
                 PublisherOptions.defaults()
                         .withBatchBytes((2 * RECORDS_OF_A_BATCH + 1) * RECORD_BYTES / 2);
-        AtomicReference<HadronException> failure = new AtomicReference<>();
-        ReceiptCallback callback = ReceiptCallback.of("", _ -> {}, failure::set);
-        double seconds =
-                seconds(() -> {
-                    for (ManyStreams.Stream stream : streams) {
-                        try (Publisher publisher = client.publisher(stream.name(), options)) {
-                            for (int i = 0; i < records / streams.size(); i++) {
-                                publisher.publish(
-                                        Event.record(null, value)
-                                                .partition(
-                                                        i
-                                                                / RECORDS_OF_A_BATCH
-                                                                % stream.partitions()),
-                                        callback);
-                            }
-                            publisher.flush();
-                        }
-                    }
-                });
-        HadronException failed = failure.get();
-        if (failed != null) {
-            throw failed;
-        }
-        return records / seconds;
-    }
-
-    private static double seconds(Runnable action) {
         long start = System.nanoTime();
-        action.run();
-        return (System.nanoTime() - start) / 1e9;
+        for (ManyStreams.Stream stream : streams) {
+            try (Publisher publisher = client.publisher(stream.name(), options)) {
+                BulkPublish.send(
+                        publisher,
+                        records / streams.size(),
+                        i ->
+                                Event.record(null, value)
+                                        .partition(i / RECORDS_OF_A_BATCH % stream.partitions()));
+            }
+        }
+        return records / secondsSince(start);
     }
 }

@@ -61,7 +61,7 @@ final class NatsLauncher implements Launcher {
         try {
             for (int i = 0; i < NODES; i++) {
                 Path config = dir.resolve("nats-" + i + ".conf");
-                KafkaCluster.write(
+                Directories.write(
                         config,
                         config(i, ports.get(i), routes, dir.resolve("data/node-" + i), fsync));
                 started.add(

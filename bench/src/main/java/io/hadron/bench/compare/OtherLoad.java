@@ -1,9 +1,5 @@
 package io.hadron.bench.compare;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +18,14 @@ public record OtherLoad(
         long atNanos, Map<Long, ProcessStat> processes, Set<Long> own, double stolenSeconds) {
     private static final long KERNEL = 2;
     private static final int STEAL = 8;
-    private static final double TICKS_PER_SECOND = 100;
     private static final double NANOS = 1e9;
 
     public static OtherLoad now() {
-        return of(System.nanoTime(), ProcessStat.all(), ProcessHandle.current().pid(), stolen());
+        return of(
+                System.nanoTime(),
+                ProcessStat.all(),
+                ProcessHandle.current().pid(),
+                ProcessStat.machineSeconds(STEAL));
     }
 
     /** The ancestors of {@code self} do not count: they collect the time of its orphans. */
@@ -73,15 +72,5 @@ public record OtherLoad(
                 .filter(process -> !leftOut.contains(process.pid()))
                 .mapToDouble(process -> process.cpuSeconds() + process.reapedCpuSeconds())
                 .sum();
-    }
-
-    private static double stolen() {
-        try {
-            String[] fields =
-                    Files.readAllLines(Path.of("/proc/stat")).getFirst().trim().split("\\s+");
-            return Long.parseLong(fields[STEAL]) / TICKS_PER_SECOND;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

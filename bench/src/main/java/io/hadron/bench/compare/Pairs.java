@@ -35,13 +35,33 @@ record Pairs(Step step, Loads base, Loads other) {
             List<Variant> variants,
             int warmPairs,
             int pairs) {
-        List<List<Measurement>> measured = Rounds.alternating(warmPairs, pairs).run(variants, (variant, pair) -> checked(runner.apply(step, variant), step, variant, pair));
-return IntStream.range(0, variants.size()).mapToObj(i -> new Loads(variants.get(i), measured.get(i))).toList(); }
+        List<List<Measurement>> measured =
+                Rounds.alternating(warmPairs, pairs)
+                        .run(
+                                variants,
+                                (variant, pair) ->
+                                        checked(runner.apply(step, variant), step, variant, pair));
+        return IntStream.range(0, variants.size())
+                .mapToObj(i -> new Loads(variants.get(i), measured.get(i)))
+                .toList();
+    }
 
-private static Measurement checked(Measurement load, Step step, Variant variant, int pair) {
-if (!load.result().sound()) { throw new IllegalStateException("a load has failed: " + load.result()); }
-System.err.printf("  %s %-7s %-9s %9.2f %s, CPU s: broker %.2f, client %.2f; others %.0f%%%n", step.id(), Rounds.name(pair), variant.name(), step.metric().of(load.result()), step.metric().unit(), load.brokerCpuSeconds(), load.result().clientCpuSeconds(), load.otherShare() * 100);
-return load; }
+    private static Measurement checked(Measurement load, Step step, Variant variant, int pair) {
+        if (!load.result().sound()) {
+            throw new IllegalStateException("a load has failed: " + load.result());
+        }
+        System.err.printf(
+                "  %s %-7s %-9s %9.2f %s, CPU s: broker %.2f, client %.2f; others %.0f%%%n",
+                step.id(),
+                Rounds.name(pair),
+                variant.name(),
+                step.metric().of(load.result()),
+                step.metric().unit(),
+                load.brokerCpuSeconds(),
+                load.result().clientCpuSeconds(),
+                load.otherShare() * 100);
+        return load;
+    }
 
     /** Adds the step's figure and the processor times. Returns the median ratio of that figure. */
     double report(Findings findings) {
@@ -89,9 +109,6 @@ return load; }
         List<Double> ofOther = other.values(value);
         findings.add(name + base.variant().name(), ofBase);
         findings.add(name + other.variant().name(), ofOther);
-        return findings.add(
-                name + "ratio",
-                Rounds.paired(ofOther, ofBase, (a, b) -> a / b),
-                bar);
+        return findings.add(name + "ratio", Rounds.paired(ofOther, ofBase, (a, b) -> a / b), bar);
     }
 }

@@ -64,6 +64,15 @@ public record ProcessStat(long pid, long parent, double cpuSeconds, double reape
         return found;
     }
 
+    /** Returns a column of the machine's processor times in {@code /proc/stat}, counted from 1. */
+    public static double machineSeconds(int column) {
+        try {
+            return seconds(Files.readAllLines(PROC.resolve("stat")).getFirst().split(" +")[column]);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static ProcessStat parse(long pid, String line) {
         // The name may contain spaces and parentheses.
         String[] fields = line.substring(line.lastIndexOf(')') + 2).trim().split(" ");

@@ -76,7 +76,7 @@ public final class RabbitLauncher implements Launcher {
     public Broker start(Path dir, boolean fsync) {
         int port = LocalPorts.free();
         int mapperPort = LocalPorts.free();
-        KafkaCluster.write(
+        Directories.write(
                 dir.resolve("rabbitmq.conf"),
                 """
                 listeners.tcp = none
@@ -86,7 +86,7 @@ public final class RabbitLauncher implements Launcher {
                 distribution.listener.interface = 127.0.0.1
                 """
                         .formatted(port));
-        KafkaCluster.write(dir.resolve("plugins"), "[rabbitmq_stream].\n");
+        Directories.write(dir.resolve("plugins"), "[rabbitmq_stream].\n");
         Path log = dir.resolve("broker.log");
         List<Child> started = new ArrayList<>();
         try {

@@ -1,5 +1,7 @@
 package io.hadron.bench.compare;
 
+import static io.hadron.bench.load.Elapsed.secondsSince;
+
 import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.load.AckMode;
 import io.hadron.bench.load.HadronDriver;
@@ -14,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -75,7 +76,6 @@ final class RebuiltNode {
             Directories.delete(dir);
         }
     }
-
 
     private Outcome measure(Path dir, Broker broker, HadronClient client) {
         try (HadronDriver driver = new HadronDriver(spec(broker), new AccessOptions());
@@ -195,9 +195,5 @@ final class RebuiltNode {
             }
             Pause.ms(POLL_MS);
         }
-    }
-
-    private static double secondsSince(long start) {
-        return (System.nanoTime() - start) / (double) TimeUnit.SECONDS.toNanos(1);
     }
 }

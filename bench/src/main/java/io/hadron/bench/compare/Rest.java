@@ -30,10 +30,10 @@ public final class Rest {
     /** Waits until a broker has finished its background work, but at most 15 s. */
     public static void ofBroker(Broker broker) {
         int quiet = 0;
-        double before = cpu(broker);
+        double before = broker.cpuSeconds();
         for (int i = 0; i < BROKER_SAMPLES && quiet < QUIET_SAMPLES; i++) {
             Pause.ms(SAMPLE_MS);
-            double now = cpu(broker);
+            double now = broker.cpuSeconds();
             quiet = (now - before) * 1000 / SAMPLE_MS < IDLE_CORES ? quiet + 1 : 0;
             before = now;
         }
@@ -106,9 +106,5 @@ public final class Rest {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
-    }
-
-    public static double cpu(Broker broker) {
-        return broker.cpuSeconds();
     }
 }

@@ -1,10 +1,10 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.load.BenchDocument;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
-import io.hadron.client.admin.ChangeSet;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,16 +55,9 @@ final class RetentionCheck {
         Path dir = Directories.fresh(work, "retention");
         try (Broker broker = launcher.start(dir, false);
                 HadronClient client = HadronClient.connect(broker.url())) {
-            client.admin()
-                    .apply(
-                            ChangeSet.of(
-                                    "bench.yaml",
-                                    """
-                                    kind: Stream
-                                    metadata: {namespace: default, name: bounded}
-                                    spec: {partitions: %d, retention: {size: %dMiB}}
-                                    """
-                                            .formatted(PARTITIONS, LIMIT_MIB)));
+            String spec =
+                    "partitions: %d, retention: {size: %dMiB}".formatted(PARTITIONS, LIMIT_MIB);
+            client.admin().apply(BenchDocument.of("Stream", "bounded", spec));
             Watch watch = new Watch(client, broker.data());
             try (Child load = load(broker, dir)) {
                 while (load.isAlive()) {
@@ -149,6 +142,5 @@ final class RetentionCheck {
                             late,
                             new Bar.None()));
         }
-
     }
 }

@@ -31,7 +31,8 @@ public record Rounds(int warm, int measured, Order order) {
     }
 
     /** Returns a list for each side, with its results in the order of the rounds. */
-    public <S, R, E extends Exception> List<List<R>> run(List<S> sides, Probe<S, R, E> probe) throws E {
+    public <S, R, E extends Exception> List<List<R>> run(List<S> sides, Probe<S, R, E> probe)
+            throws E {
         List<Integer> places = IntStream.range(0, sides.size()).boxed().toList();
         List<List<R>> results = sides.stream().<List<R>>map(_ -> new ArrayList<>()).toList();
         for (int round = -warm; round < measured; round++) {
@@ -49,13 +50,19 @@ public record Rounds(int warm, int measured, Order order) {
         return switch (order) {
             case FIXED -> places;
             case ALTERNATING -> round % 2 == 0 ? places : places.reversed();
-            case ROTATING -> places.stream().map(place -> Math.floorMod(place - warm - round, places.size())).toList();
+            case ROTATING ->
+                    places.stream()
+                            .map(place -> Math.floorMod(place - warm - round, places.size()))
+                            .toList();
         };
     }
 
     /** Relates two sides within each round. */
-    static List<Double> paired(List<Double> first, List<Double> second, DoubleBinaryOperator relation) {
-        return IntStream.range(0, first.size()).mapToObj(i -> relation.applyAsDouble(first.get(i), second.get(i))).toList();
+    static List<Double> paired(
+            List<Double> first, List<Double> second, DoubleBinaryOperator relation) {
+        return IntStream.range(0, first.size())
+                .mapToObj(i -> relation.applyAsDouble(first.get(i), second.get(i)))
+                .toList();
     }
 
     static String name(int round) {

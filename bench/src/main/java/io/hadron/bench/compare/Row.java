@@ -22,11 +22,15 @@ record Row(
     }
 
     /** Creates a line without another broker. */
-Row(String id, String title, String unit, Samples hadron, Bar bar) { this(id, title, unit, hadron, new Samples(List.of()), bar); }
+    Row(String id, String title, String unit, Samples hadron, Bar bar) {
+        this(id, title, unit, hadron, new Samples(List.of()), bar);
+    }
 
-Row(String id, String title, String unit, double figure, Bar bar) { this(id, title, unit, new Samples(List.of(figure)), bar); }
+    Row(String id, String title, String unit, double figure, Bar bar) {
+        this(id, title, unit, new Samples(List.of(figure)), bar);
+    }
 
-/** Returns Hadron's median divided by the other one; NaN = a value is missing. */
+    /** Returns Hadron's median divided by the other one; NaN = a value is missing. */
     @JsonProperty
     double ratio() {
         return hadron.median() / other.median();

@@ -10,16 +10,23 @@ public record Samples(List<Double> sorted) {
     }
 
     public static <T> Samples of(List<T> runs, ToDoubleFunction<T> figure) {
-return new Samples(runs.stream().map(figure::applyAsDouble).toList()); }
+        return new Samples(runs.stream().map(figure::applyAsDouble).toList());
+    }
 
-public double min() { return sorted.getFirst(); }
+    public double min() {
+        return sorted.getFirst();
+    }
 
-public double max() { return sorted.getLast(); }
+    public double max() {
+        return sorted.getLast();
+    }
 
-/** Returns the value of the middle run, or the higher one of two. */
-public double middle() { return sorted.get(sorted.size() / 2); }
+    /** Returns the value of the middle run, or the higher one of two. */
+    public double middle() {
+        return sorted.get(sorted.size() / 2);
+    }
 
-public boolean isEmpty() {
+    public boolean isEmpty() {
         return sorted.isEmpty();
     }
 

@@ -4,6 +4,7 @@ import io.hadron.bench.compare.Session.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The loads for comparisons of single brokers. */
 final class Sessions {
@@ -17,7 +18,7 @@ final class Sessions {
     private static final List<String> NO_FILLER = List.of();
 
     /** The condition for the CPU time of brokers at the lower of the two fixed rates. */
-    static final Bar LESS_CPU = new Bar.RatioAtMost(0.8);
+    private static final Bar LESS_CPU = new Bar.RatioAtMost(0.8);
 
     private final boolean quick;
 
@@ -110,24 +111,19 @@ final class Sessions {
     }
 
     private List<Step> latency(String mode, Bar bar) {
-        int seconds = quick ? 10 : 20;
-        List<Step> steps = new ArrayList<>();
-        for (int rate : new int[] {5_000, 20_000}) {
-            List<String> arguments =
-                    new ArrayList<>(
-                            produce((long) rate * seconds, rate * 5L, "64KiB", "none", "random"));
-            arguments.addAll(List.of("--rate", Integer.toString(rate)));
-            steps.add(
-                    new Step(
-                                    "latency-" + mode + "-" + rate,
-                                    "p99 ack latency at " + rate + " records/s, " + mode,
-                                    Metric.P99_MS,
-                                    bar,
-                                    NO_FILLER,
-                                    arguments)
-                            .withCpu(rate == 5_000 ? LESS_CPU : new Bar.None()));
-        }
-        return steps;
+        return Stream.of(5_000, 20_000)
+                .map(rate -> latency(quick, "latency-" + mode, mode, rate, bar))
+                .toList();
+    }
+
+    static Step latency(boolean quick, String id, String how, int rate, Bar bar) {
+        List<String> arguments =
+                new ArrayList<>(
+                        produce(rate * (quick ? 10L : 20L), rate * 5L, "64KiB", "none", "random"));
+        arguments.addAll(List.of("--rate", Integer.toString(rate)));
+        String title = "p99 ack latency at " + rate + " records/s, " + how;
+        return new Step(id + "-" + rate, title, Metric.P99_MS, bar, NO_FILLER, arguments)
+                .withCpu(rate == 5_000 ? LESS_CPU : new Bar.None());
     }
 
     private List<Step> consume() {

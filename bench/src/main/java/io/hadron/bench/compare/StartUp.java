@@ -21,6 +21,7 @@ final class StartUp {
     private final List<Double> hadronMib = new ArrayList<>();
     private final List<Double> kafkaSeconds = new ArrayList<>();
     private final List<Double> kafkaMib = new ArrayList<>();
+    private int kafkaPort;
 
     /**
      * Creates the measurement.
@@ -79,15 +80,13 @@ final class StartUp {
         if (kafka == null) {
             return;
         }
-        int port = LocalPorts.free();
         Path config = dir.resolve("server.properties");
         if (!counts) {
-            kafka.format(config, dir.resolve("data"), port);
-        } else {
-            port = KafkaLauncher.port(config);
+            kafkaPort = LocalPorts.free();
+            kafka.format(config, dir.resolve("data"), kafkaPort);
         }
         long start = System.nanoTime();
-        try (Broker broker = kafka.start(dir, config, port)) {
+        try (Broker broker = kafka.start(dir, config, kafkaPort)) {
             double seconds = (System.nanoTime() - start) / NANOS;
             Pause.ms(IDLE_MS);
             if (counts) {

@@ -53,13 +53,18 @@ public final class TopicsCommand implements Callable<Integer> {
 
     private record Figures(double p50, double p99, double rate) {}
 
-private static final class TopicSide {
-final String name; final TopicLoad load;
+    private static final class TopicSide {
+        final String name;
+        final TopicLoad load;
 
-/** Includes the warm-up. */
-long dropped;
+        /** Includes the warm-up. */
+        long dropped;
 
-TopicSide(String name, TopicDriver driver) { this.name = name; this.load = new TopicLoad(driver); } }
+        TopicSide(String name, TopicDriver driver) {
+            this.name = name;
+            this.load = new TopicLoad(driver);
+        }
+    }
 
     /** The result of one side, as JSON shows it. */
     record Medians(
@@ -77,27 +82,50 @@ TopicSide(String name, TopicDriver driver) { this.name = name; this.load = new T
         try (TopicDriver hadron = new HadronTopics(url, access);
                 TopicDriver peer = nats.isEmpty() ? null : NatsClasses.topics(nats)) {
             List<TopicSide> sides = new ArrayList<>(List.of(new TopicSide("Hadron", hadron)));
-if (peer != null) { sides.add(new TopicSide("NATS", peer)); }
-List<List<Figures>> figures = Rounds.alternating(WARM_UP_ROUNDS, rounds).run(sides, (side, _) -> measure(side));
-List<Medians> all = new ArrayList<>();
-for (int i = 0; i < sides.size(); i++) { all.add(print(sides.get(i), figures.get(i))); }
-if (peer != null) { output.printf("Hadron / NATS: request p50 %.2f x, received %.2f x%n", all.getFirst().requestP50Micros / all.getLast().requestP50Micros, all.getFirst().receivedPerSecond / all.getLast().receivedPerSecond); }
-output.json(Map.of("sides", all));
-return sides.stream().anyMatch(side -> side.dropped > 0) ? 1 : 0; } }
+            if (peer != null) {
+                sides.add(new TopicSide("NATS", peer));
+            }
+            List<List<Figures>> figures =
+                    Rounds.alternating(WARM_UP_ROUNDS, rounds)
+                            .run(sides, (side, _) -> measure(side));
+            List<Medians> all = new ArrayList<>();
+            for (int i = 0; i < sides.size(); i++) {
+                all.add(print(sides.get(i), figures.get(i)));
+            }
+            if (peer != null) {
+                output.printf(
+                        "Hadron / NATS: request p50 %.2f x, received %.2f x%n",
+                        all.getFirst().requestP50Micros / all.getLast().requestP50Micros,
+                        all.getFirst().receivedPerSecond / all.getLast().receivedPerSecond);
+            }
+            output.json(Map.of("sides", all));
+            return sides.stream().anyMatch(side -> side.dropped > 0) ? 1 : 0;
+        }
+    }
 
-private Figures measure(TopicSide side) {
-Duration time = Duration.ofNanos((long) (seconds * 1e9));
-Histogram nanos = side.load.request(time);
-TopicLoad.Flow flow = side.load.publish(time, window);
-side.dropped += flow.dropped();
-return new Figures(nanos.getValueAtPercentile(50) / 1e3, nanos.getValueAtPercentile(99) / 1e3, flow.perSecond()); }
+    private Figures measure(TopicSide side) {
+        Duration time = Duration.ofNanos((long) (seconds * 1e9));
+        Histogram nanos = side.load.request(time);
+        TopicLoad.Flow flow = side.load.publish(time, window);
+        side.dropped += flow.dropped();
+        return new Figures(
+                nanos.getValueAtPercentile(50) / 1e3,
+                nanos.getValueAtPercentile(99) / 1e3,
+                flow.perSecond());
+    }
 
-private Medians print(TopicSide side, List<Figures> figures) {
-Samples p50 = Samples.of(figures, Figures::p50);
-double p99 = Samples.of(figures, Figures::p99).middle();
-Samples rate = Samples.of(figures, Figures::rate);
-output.printf("%-7s request p50 %s us, p99 %,.0f us; received %s messages/s, %,d dropped%n", side.name, spread(p50), p99, spread(rate), side.dropped);
-return new Medians(side.name, p50.middle(), p99, rate.middle(), side.dropped); }
+    private Medians print(TopicSide side, List<Figures> figures) {
+        Samples p50 = Samples.of(figures, Figures::p50);
+        double p99 = Samples.of(figures, Figures::p99).middle();
+        Samples rate = Samples.of(figures, Figures::rate);
+        output.printf(
+                "%-7s request p50 %s us, p99 %,.0f us; received %s messages/s, %,d dropped%n",
+                side.name, spread(p50), p99, spread(rate), side.dropped);
+        return new Medians(side.name, p50.middle(), p99, rate.middle(), side.dropped);
+    }
 
-private static String spread(Samples values) { return String.format(Locale.ROOT, "%,.0f (%,.0f to %,.0f)", values.middle(), values.min(), values.max()); }
+    private static String spread(Samples values) {
+        return String.format(
+                Locale.ROOT, "%,.0f (%,.0f to %,.0f)", values.middle(), values.min(), values.max());
+    }
 }

@@ -48,10 +48,14 @@ final class WorkerLines {
             Pause.ms(5_000);
             reportIdle(worker);
             findings.add("idle worker, MiB, Connect", List.of(ProcessStat.residentMib(peer.pid())));
-            both = rates(List.of(this::withHadron, name -> withConnect(connect, name))); }
-reportRates(both.getFirst());
-findings.add("lines a second, Connect", both.getLast());
-findings.add("lines a second, ratio", Rounds.paired(both.getFirst(), both.getLast(), (ours, theirs) -> ours / theirs), new Bar.RatioAtLeast(3));
+            both = rates(List.of(this::withHadron, name -> withConnect(connect, name)));
+        }
+        reportRates(both.getFirst());
+        findings.add("lines a second, Connect", both.getLast());
+        findings.add(
+                "lines a second, ratio",
+                Rounds.paired(both.getFirst(), both.getLast(), (ours, theirs) -> ours / theirs),
+                new Bar.RatioAtLeast(3));
         findings.add("takeover after kill -9, ms, Connect", List.of(takeoverMs(connect)));
     }
 
@@ -64,25 +68,33 @@ findings.add("lines a second, ratio", Rounds.paired(both.getFirst(), both.getLas
     }
 
     private void reportRates(List<Double> rates) {
-        run.findings()
-                .add(
-                        "lines a second",
-                        rates,
-                        new Bar.ValueAtLeast(500_000));
+        run.findings().add("lines a second", rates, new Bar.ValueAtLeast(500_000));
     }
 
-    private interface LineSource { double rate(String connector) throws IOException; }
+    private interface LineSource {
+        double rate(String connector) throws IOException;
+    }
 
-private List<List<Double>> rates(List<LineSource> sides) throws IOException {
-return Rounds.alternating(WARM_PAIRS, run.rounds()).run(sides, (side, pair) -> {
-// Kafka leaves dirty pages, and the node compacts after a load.
-Rest.ofBroker(run.node()); Rest.ofDisk();
-return side.rate("lines-" + (WARM_PAIRS + pair)); }); }
+    private List<List<Double>> rates(List<LineSource> sides) throws IOException {
+        return Rounds.alternating(WARM_PAIRS, run.rounds())
+                .run(
+                        sides,
+                        (side, pair) -> {
+                            // Kafka leaves dirty pages, and the node compacts after a load.
+                            Rest.ofBroker(run.node());
+                            Rest.ofDisk();
+                            return side.rate("lines-" + (WARM_PAIRS + pair));
+                        });
+    }
 
-private double withConnect(ConnectCluster connect, String name) throws IOException {
-connect.read(name, file); double rate = linesPerSecond(connect::arrivals); connect.delete(name); return rate; }
+    private double withConnect(ConnectCluster connect, String name) throws IOException {
+        connect.read(name, file);
+        double rate = linesPerSecond(connect::arrivals);
+        connect.delete(name);
+        return rate;
+    }
 
-private double withHadron(String name) {
+    private double withHadron(String name) {
         try (Reader reader = run.source(name, "source: directory, config: {path: a}")) {
             return linesPerSecond(() -> {
                 int lines = 0;

@@ -1,10 +1,10 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.load.BenchDocument;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
-import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,13 +51,7 @@ record WorkerRun(
     }
 
     void apply(String kind, String name, String spec) {
-        client.admin()
-                .apply(
-                        ChangeSet.of(
-                                        "bench.yaml",
-                                        "{kind: %s, metadata: {name: %s}, spec: {%s}}"
-                                                .formatted(kind, name, spec))
-                                .withNamespace(namespace()));
+        client.admin().apply(BenchDocument.of(kind, name, spec).withNamespace(namespace()));
     }
 
     void delete(String kind, String name) {

@@ -1,7 +1,7 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.load.BenchDocument;
 import io.hadron.client.HadronClient;
-import io.hadron.client.admin.ChangeSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +40,6 @@ public final class WorkersCommand extends PartsCommand {
     @Option(names = "--no-connect", description = "Leave out Kafka Connect, which Maven downloads.")
     boolean withoutConnect;
 
-
     private final Path home = Path.of(System.getProperty("hadron.home", "."));
 
     @Override
@@ -48,10 +47,11 @@ public final class WorkersCommand extends PartsCommand {
         if (rounds < 1 || rounds > 10) {
             throw new ParameterException(spec.commandLine(), "--rounds must be 1 to 10");
         }
-        return judge(null, this::measure); }
+        return judge(null, this::measure);
+    }
 
-private void measure(Path work, Findings findings) throws IOException {
-Path script = HadronLauncher.script();
+    private void measure(Path work, Findings findings) throws IOException {
+        Path script = HadronLauncher.script();
         try (Broker node =
                         new HadronLauncher(script, "", 1)
                                 .start(Directories.fresh(work, "node"), true);
@@ -59,11 +59,7 @@ Path script = HadronLauncher.script();
             for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
                 String name = part.name().toLowerCase(Locale.ROOT);
                 System.err.println("measuring " + name + " ...");
-                client.admin()
-                        .apply(
-                                ChangeSet.of(
-                                        "bench.yaml",
-                                        "{kind: Namespace, metadata: {name: " + name + "}}"));
+                client.admin().apply(BenchDocument.of("Namespace", name, ""));
                 measure(
                         part,
                         new WorkerRun(

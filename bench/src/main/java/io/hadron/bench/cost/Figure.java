@@ -30,8 +30,7 @@ record Figure(
         Samples resting = Samples.of(rest, slice -> slice.perSecond(count));
         // Disturbances only add work, so the lower of two middle values is the better one.
         double background = resting.sorted().get((rest.size() - 1) / 2);
-        Samples units =
-                Samples.of(load, slice -> slice.perUnit(count, background));
+        Samples units = Samples.of(load, slice -> slice.perUnit(count, background));
         double noise =
                 deviation(units)
                         + deviation(resting) * load.getFirst().seconds() / load.getFirst().units();
@@ -61,8 +60,7 @@ record Figure(
     }
 
     private static double deviation(Samples samples) {
-        return Samples.of(samples.sorted(), value -> Math.abs(value - samples.median()))
-                .median();
+        return Samples.of(samples.sorted(), value -> Math.abs(value - samples.median())).median();
     }
 
     private static double round(double value) {

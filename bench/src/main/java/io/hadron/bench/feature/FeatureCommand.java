@@ -4,18 +4,12 @@ import io.hadron.bench.compare.Rounds;
 import io.hadron.bench.compare.Samples;
 import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.output.FormOption;
-import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
-import io.hadron.client.Publisher;
-import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntFunction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -52,21 +46,26 @@ public abstract class FeatureCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--rounds must be at least 1");
         }
         // The order changes, since a variant inherits the clean-up of the one before it.
-Rounds turns = new Rounds(1, rounds, Rounds.Order.ROTATING);
-try (HadronClient client = access.connect(url)) { print(variants(), turns.run(variants(), (variant, _) -> measure(client, variant))); }
+        Rounds turns = new Rounds(1, rounds, Rounds.Order.ROTATING);
+        try (HadronClient client = access.connect(url)) {
+            print(variants(), turns.run(variants(), (variant, _) -> measure(client, variant)));
+        }
         return 0;
     }
 
     /** Prints the median of each variant. */
     void print(List<String> variants, List<List<Double>> rates) {
-double baseline = new Samples(rates.getFirst()).middle();
-List<Rate> results = new ArrayList<>();
-for (int i = 0; i < variants.size(); i++) {
-Samples all = new Samples(rates.get(i));
-double relative = all.middle() / baseline;
-results.add(new Rate(variants.get(i), all.middle(), all.min(), all.max(), relative));
-output.printf("%-12s %,10.0f records/s  (%,.0f to %,.0f)  %.2f x%n", variants.get(i), all.middle(), all.min(), all.max(), relative); }
-output.json(Map.of("variants", results));
+        double baseline = new Samples(rates.getFirst()).middle();
+        List<Rate> results = new ArrayList<>();
+        for (int i = 0; i < variants.size(); i++) {
+            Samples all = new Samples(rates.get(i));
+            double relative = all.middle() / baseline;
+            results.add(new Rate(variants.get(i), all.middle(), all.min(), all.max(), relative));
+            output.printf(
+                    "%-12s %,10.0f records/s  (%,.0f to %,.0f)  %.2f x%n",
+                    variants.get(i), all.middle(), all.min(), all.max(), relative);
+        }
+        output.json(Map.of("variants", results));
     }
 
     private double measure(HadronClient client, String variant) throws InterruptedException {
@@ -76,21 +75,5 @@ output.json(Map.of("variants", results));
         client.admin().get("Group", "default", name).forEach(group -> made.add(group.ref()));
         client.admin().delete(made, true);
         return rate;
-    }
-
-    /** Publishes this many events, and returns the seconds until all are confirmed. */
-    static double publish(Publisher publisher, int count, IntFunction<Event> events) {
-        AtomicReference<HadronException> failure = new AtomicReference<>();
-        ReceiptCallback callback = ReceiptCallback.of("", _ -> {}, failure::set);
-        long start = System.nanoTime();
-        for (int i = 0; i < count; i++) {
-            publisher.publish(events.apply(i), callback);
-        }
-        publisher.flush();
-        HadronException failed = failure.get();
-        if (failed != null) {
-            throw failed;
-        }
-        return (System.nanoTime() - start) / 1e9;
     }
 }

@@ -1,9 +1,10 @@
 package io.hadron.bench.feature;
 
+import io.hadron.bench.load.BenchDocument;
+import io.hadron.bench.load.BulkPublish;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
-import io.hadron.client.admin.ChangeSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -29,27 +30,18 @@ public final class IdsCommand extends FeatureCommand {
     @Override
     double run(HadronClient client, String variant, String stream) {
         String spec =
-                variant.equals("standard")
-                        ? "{}"
-                        : "{type: OutTable, dedupe: {ids: " + variant + "}}";
-        client.admin()
-                .apply(
-                        ChangeSet.of(
-                                "bench",
-                                "{kind: Stream, metadata: {name: "
-                                        + stream
-                                        + "}, spec: "
-                                        + spec
-                                        + "}"));
+                variant.equals("standard") ? "" : "type: OutTable, dedupe: {ids: " + variant + "}";
+        client.admin().apply(BenchDocument.of("Stream", stream, spec));
         byte[] value = new byte[1024];
         random.nextBytes(value);
         Event plain = Event.record(null, value);
         try (Publisher publisher = client.publisher(stream)) {
             if (variant.equals("text")) {
-                publish(publisher, HORIZON, _ -> Event.record((byte[]) null, null).id(uuid()));
+                BulkPublish.send(
+                        publisher, HORIZON, _ -> Event.record((byte[]) null, null).id(uuid()));
             }
             return RECORDS
-                    / publish(
+                    / BulkPublish.send(
                             publisher,
                             RECORDS,
                             switch (variant) {

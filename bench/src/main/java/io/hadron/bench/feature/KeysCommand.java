@@ -1,10 +1,10 @@
 package io.hadron.bench.feature;
 
+import io.hadron.bench.load.BulkPublish;
 import io.hadron.client.Event;
 import io.hadron.client.GroupOptions;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Outcome;
-import io.hadron.client.Publisher;
 import io.hadron.client.Subscription;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,9 +41,8 @@ public final class KeysCommand extends FeatureCommand {
         SplittableRandom random = new SplittableRandom(1);
         int[] keys = random.ints(RECORDS, 0, KEYS).toArray();
         byte[] value = new byte[1024];
-        try (Publisher publisher = client.publisher(stream)) {
-            publish(publisher, RECORDS, i -> Event.record(null, value).key("key-" + keys[i]));
-        }
+        BulkPublish.send(
+                client, stream, RECORDS, i -> Event.record(null, value).key("key-" + keys[i]));
         byte[] failing =
                 variant.equals("key-failing")
                         ? ("key-" + keys[0]).getBytes(StandardCharsets.UTF_8)

@@ -74,29 +74,25 @@ public final class PipelineCommand implements Callable<Integer> {
         try (HadronClient client = access.connect(url);
                 PipelineLoad load = new PipelineLoad(client, partitions, replicas, inFlight)) {
             output.printf(
-                            "settings    partitions %d, replicas %d, in flight %d%n",
-                            partitions,
-                            replicas,
-                            inFlight);
+                    "settings    partitions %d, replicas %d, in flight %d%n",
+                    partitions, replicas, inFlight);
             // Small batches take other paths than large ones, so both loads warm up.
             Duration fifth = Duration.ofSeconds(warmUp).dividedBy(5);
             load.saturate(fifth.multipliedBy(4), open);
             load.pace(fifth, rate);
             Duration time = Duration.ofSeconds(seconds);
             double saturated = load.saturate(time, open).perSecond();
-            output.printf( "saturation  %,.0f stage completions/s%n", saturated);
+            output.printf("saturation  %,.0f stage completions/s%n", saturated);
             PipelineLoad.Result paced = load.pace(time, rate);
             output.printf(
-                            "fixed rate  %,.0f stage completions/s of %,d wanted%n",
-                            paced.perSecond(),
-                            rate);
-            output.printf( "  stage     %s%n", text(paced.stage()));
-            output.printf( "  instance  %s%n", text(paced.instance()));
+                    "fixed rate  %,.0f stage completions/s of %,d wanted%n",
+                    paced.perSecond(), rate);
+            output.printf("  stage     %s%n", text(paced.stage()));
+            output.printf("  instance  %s%n", text(paced.instance()));
             long verified = load.verify();
             output.printf(
-                            "verified    %,d instances with one output for each stage; %,d repeated calls%n",
-                            verified,
-                            load.repeatedCalls());
+                    "verified    %,d instances with one output for each stage; %,d repeated calls%n",
+                    verified, load.repeatedCalls());
             output.json(new Outcome(saturated, paced, verified, load.repeatedCalls()));
         }
         return 0;

@@ -22,9 +22,11 @@ public final class FormOption {
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
-public void printf(String format, Object... values) { text().printf(Locale.ROOT, format, values); }
+    public void printf(String format, Object... values) {
+        text().printf(Locale.ROOT, format, values);
+    }
 
-/** Prints the result, if JSON was asked for. */
+    /** Prints the result, if JSON was asked for. */
     public void json(Object result) {
         if (isJson()) {
             System.out.println(Json.line(result));

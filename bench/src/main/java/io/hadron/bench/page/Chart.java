@@ -140,11 +140,7 @@ final class Chart {
                                 .formatted(BARS_X + Math.round(value * scale), y + 9));
             }
         }
-        text(
-                BARS_X + 8 + (int) (values.max() * scale),
-                y + 14,
-                "",
-                Numbers.text(values.median()));
+        text(BARS_X + 8 + (int) (values.max() * scale), y + 14, "", Numbers.text(values.median()));
     }
 
     private void text(int x, int y, String style, String words) {

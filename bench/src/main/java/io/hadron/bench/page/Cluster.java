@@ -3,16 +3,11 @@ package io.hadron.bench.page;
 import io.hadron.bench.compare.Broker;
 import io.hadron.bench.compare.Child;
 import io.hadron.bench.compare.HadronLauncher;
+import io.hadron.bench.compare.HttpApi;
 import io.hadron.bench.compare.KafkaLauncher;
 import io.hadron.bench.compare.Pause;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.launch.LocalPorts;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -105,23 +100,9 @@ record Cluster(String name, Broker broker, String kafkaUrl, List<Integer> adminP
     /** Returns the mean of a metric over the nodes; NaN = they lack it. */
     double metric(String metric) {
         return adminPorts.stream()
-                .flatMap(port -> metrics(port).lines())
-                .filter(line -> line.startsWith(metric + " ") || line.startsWith(metric + "{"))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .flatMapToDouble(port -> new HttpApi(port).metric(metric))
                 .average()
                 .orElse(Double.NaN);
-    }
-
-    private static String metrics(int port) {
-        try (InputStream in =
-                URI.create("http://127.0.0.1:" + port + "/metrics")
-                        .toURL()
-                        .openConnection(Proxy.NO_PROXY)
-                        .getInputStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     boolean isAlive() {

@@ -39,5 +39,4 @@ final class Numbers {
                 ? text(value)
                 : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
-
 }

@@ -33,7 +33,6 @@ record Usage(
         OtherLoad others) {
     private static final long KERNEL = 2;
     private static final int IOWAIT = 5;
-    private static final double TICKS_PER_SECOND = 100;
 
     static Usage now(Broker broker, Child client) {
         for (Child node : broker.nodes()) {
@@ -55,7 +54,7 @@ record Usage(
                 clientCpu,
                 broker.nodes().stream().map(node -> io(node, "write_bytes: ")).toList(),
                 broker.nodes().stream().mapToLong(node -> io(node, "read_bytes: ")).sum(),
-                diskWaitSeconds(),
+                ProcessStat.machineSeconds(IOWAIT),
                 others);
     }
 
@@ -88,16 +87,6 @@ record Usage(
         return IntStream.range(0, written.size())
                 .mapToLong(node -> written.get(node) - before.written.get(node))
                 .summaryStatistics();
-    }
-
-    private static double diskWaitSeconds() {
-        try {
-            return Long.parseLong(
-                            Files.readString(Path.of("/proc/stat")).split(" +", IOWAIT + 2)[IOWAIT])
-                    / TICKS_PER_SECOND;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static long io(Child node, String field) {

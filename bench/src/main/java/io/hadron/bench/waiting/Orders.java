@@ -1,14 +1,11 @@
 package io.hadron.bench.waiting;
 
+import io.hadron.bench.load.BulkPublish;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
-import io.hadron.client.Publisher;
-import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.PipelineInfo;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToLongFunction;
 
@@ -61,18 +58,11 @@ final class Orders implements AutoCloseable {
     }
 
     private void publish(String type, int from, int to) {
-        AtomicReference<HadronException> failure = new AtomicReference<>();
-        ReceiptCallback callback = ReceiptCallback.of("", _ -> {}, failure::set);
-        try (Publisher publisher = client.publisher("orders")) {
-            for (int order = from; order < to; order++) {
-                publisher.publish(Event.ofType(type, "{}").key("order-" + order), callback);
-            }
-            publisher.flush();
-        }
-        HadronException failed = failure.get();
-        if (failed != null) {
-            throw failed;
-        }
+        BulkPublish.send(
+                client,
+                "orders",
+                to - from,
+                i -> Event.ofType(type, "{}").key("order-" + (from + i)));
     }
 
     private PipelineInfo.Instances await(

@@ -46,12 +46,12 @@ public final class WaitingCommand implements Callable<Integer> {
                 WaitingInstances.measure(HadronLauncher.script(), own, instances, heapMib);
         FileTrees.delete(own);
         output.printf(
-                        "%,d waiting instances in a heap of %d MiB: an approval completes one %.1f s after kill -9 (%.1f s with none); %,d were decoded%n",
-                        result.instances(),
-                        heapMib,
-                        result.seconds(),
-                        result.secondsWithNone(),
-                        result.decoded());
+                "%,d waiting instances in a heap of %d MiB: an approval completes one %.1f s after kill -9 (%.1f s with none); %,d were decoded%n",
+                result.instances(),
+                heapMib,
+                result.seconds(),
+                result.secondsWithNone(),
+                result.decoded());
         output.json(result);
         return 0;
     }

@@ -1,14 +1,12 @@
 package io.hadron.bench.waiting;
 
+import static io.hadron.bench.load.Elapsed.secondsSince;
+
 import io.hadron.bench.compare.Broker;
 import io.hadron.bench.compare.Child;
 import io.hadron.bench.compare.HadronLauncher;
+import io.hadron.bench.compare.HttpApi;
 import io.hadron.launch.LocalPorts;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -104,22 +102,11 @@ public final class WaitingInstances implements AutoCloseable {
     }
 
     private long decoded() {
-        try (InputStream in =
-                URI.create("http://127.0.0.1:" + httpPort + "/metrics").toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith(DECODED))
-                    .mapToLong(line ->
-                            (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                    .reduce(Long::sum)
-                    .orElseThrow(() -> node.failed("has no metric " + DECODED));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
+        return (long)
+                new HttpApi(httpPort)
+                        .metric(DECODED)
+                        .reduce(Double::sum)
+                        .orElseThrow(() -> node.failed("has no metric " + DECODED));
     }
 
     @Override
