@@ -2,9 +2,9 @@ package io.hadron.cli.data;
 
 import io.hadron.client.Event;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.data.CsvSource;
 import io.hadron.operations.data.EventJson;
 import io.hadron.operations.data.Events;
+import io.hadron.operations.data.InputWords;
 import io.hadron.operations.data.RecordFields;
 import java.time.Duration;
 import java.time.format.DateTimeFormatter;
@@ -172,8 +172,8 @@ final class LineForm {
             event = event.deliverAfter(after);
         }
         return readsFields()
-                ? new RecordFields(keyField, idField, timeField, times, csv)
-                        .apply(event, ndjson ? Events.NOT_UTF8 : CsvSource.NOT_UTF8)
+                ? new RecordFields(keyField, idField, timeField, times, csv, InputWords.COMMAND)
+                        .apply(event, ndjson ? Events.NOT_UTF8 : InputWords.COMMAND.notUtf8())
                 : event;
     }
 

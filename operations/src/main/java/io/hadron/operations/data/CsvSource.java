@@ -27,13 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It splits the rows itself. A CSV library reads ahead, which delays the rows of a pipe.
  */
 public final class CsvSource implements EventSource {
-    /** A failure of the conversion that begins so gets the advice about titles. */
-    public static final String MISSING_FIELD = "there is no field ";
 
-    public static final String NOT_UTF8 =
-            "not UTF-8 text; convert the file, for instance with iconv -f WINDOWS-1252 -t UTF-8";
-    private static final String TITLE =
-            "; if a title or a comment stands above the header, pass over it with --skip-lines N";
     private static final String SEPARATORS = ",;\t|";
 
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand |sub)?totals?|sum):?");
@@ -161,13 +155,22 @@ public final class CsvSource implements EventSource {
             }
             return null;
         } catch (IOException | IllegalArgumentException e) {
-            boolean lacksColumn = String.valueOf(e.getMessage()).startsWith(MISSING_FIELD);
+            boolean lacksColumn = e instanceof JsonField.Missing;
             throw new OperationFailure(
                     FailureKind.FAILED,
-                    "line " + position + ": " + e.getMessage() + (lacksColumn ? TITLE : ""),
+                    "line " + position + ": " + e.getMessage() + (lacksColumn ? titleAdvice() : ""),
                     "correct it and publish again, with the header line",
                     e);
         }
+    }
+
+    private InputWords words() {
+        return unattended ? InputWords.DOCUMENT : InputWords.COMMAND;
+    }
+
+    private String titleAdvice() {
+        return "; if a title or a comment stands above the header, pass over it with "
+                + words().skipLines();
     }
 
     /** Moves to the next line that is not blank. Returns false at the end. */
@@ -198,7 +201,7 @@ public final class CsvSource implements EventSource {
         if (text == null || text.indexOf('\0') >= 0) {
             flaw =
                     text == null
-                            ? NOT_UTF8
+                            ? words().notUtf8()
                             : "a zero byte; convert UTF-16 with iconv -f UTF-16 -t UTF-8";
             text = new String(line, UTF_8);
         }
@@ -230,13 +233,14 @@ public final class CsvSource implements EventSource {
                     "Line "
                             + position
                             + " looks like a comment, but is taken as the header"
-                            + TITLE
+                            + titleAdvice()
                             + ".");
         }
         Set<String> seen = new HashSet<>();
         for (String column : columns) {
             if (!seen.add(column)) {
-                throw new Malformed("the header has the column '" + column + "' twice" + TITLE);
+                throw new Malformed(
+                        "the header has the column '" + column + "' twice" + titleAdvice());
             }
         }
     }
@@ -333,13 +337,14 @@ public final class CsvSource implements EventSource {
                         && cells.getFirst().equalsIgnoreCase(columns.getFirst())
                         && String.join(",", cells).equalsIgnoreCase(String.join(",", columns));
         if (headerless && names) {
-            throw new Malformed("it is a header; remove config.columns, or set --skip-lines N");
+            throw new Malformed(
+                    "it is a header; remove config.columns, or set " + words().skipLines());
         }
         if (unattended
                 && cells.size() == 1
                 && COMMENT.matcher(columns.getFirst()).lookingAt()
                 && COMMENT.matcher(cells.getFirst()).lookingAt()) {
-            throw new Malformed("this line and the header are comments" + TITLE);
+            throw new Malformed("this line and the header are comments" + titleAdvice());
         }
         String kind = names ? "a second header" : cells.contains("") ? kindOfSparse(cells) : null;
         if (kind != null && saidKinds.add(kind)) {
@@ -377,7 +382,7 @@ public final class CsvSource implements EventSource {
                             + columns.size()
                             + (cells.getFirst().startsWith("#")
                                     ? "; remove this line if it is a comment"
-                                    : pastFirstRow ? "" : TITLE));
+                                    : pastFirstRow ? "" : titleAdvice()));
         }
         checkIsData(cells);
         if (!pastFirstRow && cells.size() == 1 && cells.getFirst().matches("(?s).*[;\\t|].*")) {
@@ -385,7 +390,7 @@ public final class CsvSource implements EventSource {
                     "The header has one column, but line "
                             + position
                             + " seems to have more"
-                            + TITLE
+                            + titleAdvice()
                             + ".");
         }
         if (!saidComment && COMMENT.matcher(cells.getFirst()).lookingAt()) {

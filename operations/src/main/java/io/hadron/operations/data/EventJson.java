@@ -80,6 +80,15 @@ public final class EventJson {
         return parse(line, 0, line.length, Integer.MAX_VALUE);
     }
 
+    /** A line goes on after its record. */
+    public static final class TrailingText extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        TrailingText() {
+            super("not JSON: there is text after the object");
+        }
+    }
+
     /** Parses a line of a request inside a node, with little memory beside the record. */
     public static Event parseBounded(byte[] input, int from, int to) {
         return parse(input, from, to, MOST_SMALL_FIELD_BYTES);
@@ -126,7 +135,7 @@ public final class EventJson {
             }
         }
         if (in.nextToken() != null) {
-            throw new IllegalArgumentException("not JSON: there is text after the object");
+            throw new TrailingText();
         }
     }
 

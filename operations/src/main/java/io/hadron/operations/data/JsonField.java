@@ -12,8 +12,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A field of JSON objects: its name, or names with dots for a nested field. */
-record JsonField(String path, boolean anyCase) {
+record JsonField(String path, boolean anyCase, InputWords words) {
     private static final int NAMED_FIELDS = 20;
+
+    /** The object lacks the field. */
+    static final class Missing extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        Missing(String path, List<String> others) {
+            super("there is no field " + path + " among " + others);
+        }
+    }
 
     /**
      * Returns the field as it is written, without quotes; null for a JSON null.
@@ -31,16 +40,17 @@ record JsonField(String path, boolean anyCase) {
             if (in.nextToken() != null) {
                 throw new IllegalArgumentException("not JSON: there is text after the object");
             }
-            if (found.size() != 1) {
-                throw new IllegalArgumentException(
-                        found.isEmpty()
-                                ? CsvSource.MISSING_FIELD + path + " among " + others
-                                : "the field " + path + " appears twice");
+            if (found.isEmpty()) {
+                throw new Missing(path, others);
+            }
+            if (found.size() > 1) {
+                throw new IllegalArgumentException("the field " + path + " appears twice");
             }
             return found.getFirst().orElse(null);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    "not JSON (a CSV file needs --csv): " + e.getOriginalMessage(), e);
+                    "not JSON (a CSV file needs " + words.csv() + "): " + e.getOriginalMessage(),
+                    e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -21,7 +21,8 @@ public record RecordFields(
         @Nullable String idField,
         @Nullable String timeField,
         @Nullable DateTimeFormatter times,
-        boolean csv) {
+        boolean csv,
+        InputWords words) {
     /** Numbers that are too small for a time since 1970, or that are a date without separators. */
     private static final Pattern NO_EPOCH =
             Pattern.compile("[0-9]{1,8}|20[0-9]{2}(0[1-9]|1[0-2])([0-9]{2}){2,4}");
@@ -76,7 +77,7 @@ public record RecordFields(
         if (timeField != null) {
             String time = String.valueOf(field(timeField, json)).strip();
             if (times != null) {
-                return event.timestamp(WrittenTimes.instant(time, times).toEpochMilli());
+                return event.timestamp(WrittenTimes.instant(time, times, words).toEpochMilli());
             }
             if (NO_EPOCH.matcher(time).matches()) {
                 throw new IllegalArgumentException(
@@ -86,7 +87,7 @@ public record RecordFields(
                                 + time
                                 + ", which does not look like seconds or milliseconds since 1970; write a date as 2026-01-31");
             }
-            event = event.timestamp(WrittenTimes.millis(time));
+            event = event.timestamp(WrittenTimes.millis(time, words));
         }
         return event;
     }
@@ -94,12 +95,12 @@ public record RecordFields(
     /** A column of exactly this name goes before one in other letter case. */
     private @Nullable String field(String name, String json) {
         try {
-            return new JsonField(name, false).of(json);
+            return new JsonField(name, false, words).of(json);
         } catch (IllegalArgumentException e) {
             if (!csv) {
                 throw e;
             }
-            return new JsonField(name, true).of(json);
+            return new JsonField(name, true, words).of(json);
         }
     }
 }

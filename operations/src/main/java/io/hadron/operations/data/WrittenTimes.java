@@ -33,7 +33,7 @@ public final class WrittenTimes {
 
     private WrittenTimes() {}
 
-    static long millis(String time) {
+    static long millis(String time, InputWords words) {
         Matcher parts = DAY_FIRST.matcher(time);
         if (parts.matches()) {
             int month =
@@ -51,14 +51,18 @@ public final class WrittenTimes {
                 return EventJson.millis(parts.group(5) == null ? iso : iso + " " + parts.group(5));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
-                        time + " is not a day, month and year; name its form with --time-format",
+                        time
+                                + " is not a day, month and year; name its form with "
+                                + words.timeFormat(),
                         e);
             }
         }
         if (AMBIGUOUS.matcher(time).matches()) {
             throw new IllegalArgumentException(
                     time
-                            + " can be read in several ways; name its form, as in --time-format d/M/yyyy or M/d/yyyy");
+                            + " can be read in several ways; name its form, as in "
+                            + words.timeFormat()
+                            + " d/M/yyyy or M/d/yyyy");
         }
         return EventJson.millis(YEAR_FIRST.matcher(time).replaceFirst("$1-$2-"));
     }
@@ -83,7 +87,7 @@ public final class WrittenTimes {
                 .withResolverStyle(ResolverStyle.STRICT);
     }
 
-    public static Instant instant(String time, DateTimeFormatter format) {
+    public static Instant instant(String time, DateTimeFormatter format, InputWords words) {
         try {
             TemporalAccessor parsed = format.parse(time);
             LocalTime clock = parsed.query(TemporalQueries.localTime());
@@ -102,7 +106,7 @@ public final class WrittenTimes {
                     .toInstant();
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    time + " does not fit --time-format: " + e.getMessage(), e);
+                    time + " does not fit " + words.timeFormat() + ": " + e.getMessage(), e);
         }
     }
 }

@@ -46,14 +46,13 @@ final class JsonLines implements Body {
         beforeRecord.accept(to - from);
         try {
             return EventJson.parseBounded(text, from, to);
+        } catch (EventJson.TrailingText e) {
+            throw new OperationFailure(
+                    FailureKind.USAGE,
+                    place(number) + ": " + e.getMessage(),
+                    "Nothing was published. End each record with a line feed; curl -d removes them, so use its option data-binary.",
+                    e);
         } catch (IllegalArgumentException | ArithmeticException e) {
-            if (String.valueOf(e.getMessage()).endsWith("text after the object")) {
-                throw new OperationFailure(
-                        FailureKind.USAGE,
-                        place(number) + ": " + e.getMessage(),
-                        "Nothing was published. End each record with a line feed; curl -d removes them, so use its option data-binary.",
-                        e);
-            }
             throw Body.malformed(place(number), e);
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import io.hadron.operations.data.InputWords;
 import io.hadron.operations.data.WrittenTimes;
 import io.hadron.plugin.Fatal;
 import java.io.IOException;
@@ -101,7 +102,9 @@ final class ChangeRule {
     private String revisionOf(JsonNode record) throws Unreadable {
         String text = scalar(record, revision);
         try {
-            return times == null ? text : WrittenTimes.instant(text, times).toString();
+            return times == null
+                    ? text
+                    : WrittenTimes.instant(text, times, InputWords.DOCUMENT).toString();
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Unreadable(
                     "has a field '" + revision + "' that does not fit config.timeFormat");

@@ -1,8 +1,8 @@
 package io.hadron.worker.context;
 
 import io.hadron.client.Event;
-import io.hadron.operations.data.CsvSource;
 import io.hadron.operations.data.Events;
+import io.hadron.operations.data.InputWords;
 import io.hadron.operations.data.RecordFields;
 import io.hadron.proto.batch.RecordHeader;
 import java.util.Map;
@@ -25,7 +25,8 @@ public final class RecordSettings {
                         config.get("idField"),
                         config.get("timeField"),
                         RecordFields.timeFormat(config.get("timeFormat")),
-                        "csv".equals(config.get("format")));
+                        "csv".equals(config.get("format")),
+                        InputWords.DOCUMENT);
     }
 
     public boolean setsKey() {
@@ -43,11 +44,7 @@ public final class RecordSettings {
         byte[] value = record.value();
         // A tombstone has no fields, and keeps its key.
         if (value != null && readsValues()) {
-            try {
-                event = fromValue(event, value);
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(inDocumentWords(e.getMessage()), e);
-            }
+            event = fromValue(event, value);
         }
         return type == null ? event : Events.cloudEvent(event, type);
     }
@@ -63,17 +60,6 @@ public final class RecordSettings {
         if (record.timestamp() != Event.NOW) {
             event = event.timestamp(record.timestamp());
         }
-        return fields.isEmpty() ? event : fields.apply(event, CsvSource.NOT_UTF8);
-    }
-
-    /** Replaces the options of {@code pub} in a message by the settings of a document. */
-    public static String inDocumentWords(@Nullable String text) {
-        return String.valueOf(text)
-                .replace("--skip-lines N", "config.skipLines")
-                .replace("--time-format", "config.timeFormat")
-                .replace("--csv", "format: csv")
-                .replace(
-                        CsvSource.NOT_UTF8,
-                        "not UTF-8 text; for files, set config.charset, for instance to windows-1252");
+        return fields.isEmpty() ? event : fields.apply(event, InputWords.DOCUMENT.notUtf8());
     }
 }

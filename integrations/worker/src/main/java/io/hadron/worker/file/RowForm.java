@@ -89,10 +89,6 @@ final class RowForm {
     void warn(String path, String doubt) {
         context.count("doubtfulLines", 1);
         LoggerFactory.getLogger(RowForm.class)
-                .warn(
-                        "{}: {}: {}",
-                        context.name(),
-                        Json.quoted(path),
-                        RecordSettings.inDocumentWords(doubt));
+                .warn("{}: {}: {}", context.name(), Json.quoted(path), doubt);
     }
 }

@@ -6,10 +6,10 @@ import io.hadron.client.Event;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.CsvSource;
 import io.hadron.operations.data.EventSource;
+import io.hadron.operations.data.InputWords;
 import io.hadron.operations.data.LineReader;
 import io.hadron.operations.data.Utf8;
 import io.hadron.plugin.Fatal;
-import io.hadron.worker.context.RecordSettings;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -122,12 +122,16 @@ final class Rows {
             return null;
         }
         if (form.namesCharset()) {
-            return CsvSource.NOT_UTF8;
+            return InputWords.DOCUMENT.notUtf8();
         }
         warned = true;
         form.warn(
                 path,
-                "Line " + lines.line() + " is stored as it is, but is " + CsvSource.NOT_UTF8 + ".");
+                "Line "
+                        + lines.line()
+                        + " is stored as it is, but is "
+                        + InputWords.DOCUMENT.notUtf8()
+                        + ".");
         return null;
     }
 
@@ -161,12 +165,7 @@ final class Rows {
     }
 
     private Row row(long line, Event record, @Nullable String fault) {
-        return new Row(
-                form.records(),
-                path,
-                line,
-                record,
-                fault == null ? null : RecordSettings.inDocumentWords(fault));
+        return new Row(form.records(), path, line, record, fault);
     }
 
     private Fatal unreadable(IOException cause) {
@@ -174,9 +173,9 @@ final class Rows {
                 "line " + (lines.line() + 1) + " cannot be read: " + cause.getMessage(), cause);
     }
 
-    /** The status would print a cause, which repeats the text with the options of pub. */
+    /** The status would print a cause, which repeats the text. */
     private Fatal fatal(String text, Exception cause) {
-        Fatal bad = new Fatal(path + ": " + RecordSettings.inDocumentWords(text));
+        Fatal bad = new Fatal(path + ": " + text);
         bad.addSuppressed(cause);
         return bad;
     }
