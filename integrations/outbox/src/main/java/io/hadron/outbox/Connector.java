@@ -129,7 +129,7 @@ public final class Connector {
                 refused(e);
             } catch (SQLException e) {
                 if (SqlFailure.of(e).isPermanent()) {
-                    refused(config.database().refusal(e));
+                    refused(config.database().refusal(e, supervisor.urlSetting()));
                 } else {
                     trouble(config.database().describe(e));
                 }

@@ -131,14 +131,18 @@ final class Database {
     }
 
     /** Returns a permanent failure for an operator. */
-    OutboxException refusal(SQLException failure) {
+    OutboxException refusal(SQLException failure, String urlSetting) {
         String advice;
         if (SqlFailure.text(failure).contains(NEEDS_KEY)) {
             advice =
                     "MySQL takes a password only over TLS or with its key: put sslMode=trust or"
-                            + " allowPublicKeyRetrieval=true into database.url";
+                            + " allowPublicKeyRetrieval=true into "
+                            + urlSetting;
         } else if (SqlFailure.of(failure) == SqlFailure.LOGIN) {
-            advice = "check database.url, the user and the password, and that the user may log in";
+            advice =
+                    "check "
+                            + urlSetting
+                            + ", the user and the password, and that the user may log in";
         } else if ("42P01".equals(failure.getSQLState())) {
             advice =
                     "check the setting table; a name with capitals needs both kinds of quotes:"

@@ -1,7 +1,6 @@
 package io.hadron.outbox;
 
 import io.hadron.client.HadronClient;
-import io.hadron.proto.ErrorCode;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,7 +73,7 @@ final class Relay {
         Map<Row, String> held = table.finish(round.confirmed());
         held.replaceAll((_, why) -> "it is on the stream, but the database keeps it: " + why);
         round.refuse(held);
-        report(round.refused());
+        report(round);
         refuse(round.refused(), table);
         metrics.count(round);
         session.dropNotifications();
@@ -125,7 +124,8 @@ final class Relay {
         }
     }
 
-    private void report(Map<Row, String> refused) {
+    private void report(Round round) {
+        Map<Row, String> refused = round.refused();
         refused.entrySet().stream()
                 .limit(MAX_TOLD)
                 .forEach(row ->
@@ -134,7 +134,7 @@ final class Relay {
         if (refused.size() > MAX_TOLD) {
             notices.say((refused.size() - MAX_TOLD) + " more rows are refused");
         }
-        if (refused.values().stream().anyMatch(Relay::isAboutOldId)) {
+        if (round.metOldId()) {
             notices.once(
                     "If the ids of "
                             + config.table()
@@ -142,11 +142,6 @@ final class Relay {
                             + " seen, and give the refused rows new ids. The guide to out tables"
                             + " has the statements");
         }
-    }
-
-    private static boolean isAboutOldId(String reason) {
-        return reason.startsWith(ErrorCode.DUPLICATE_ID.name())
-                || reason.startsWith(ErrorCode.ID_TOO_OLD.name());
     }
 
     private void refuse(Map<Row, String> refused, OutTable table) throws SQLException {

@@ -38,6 +38,8 @@ final class Round {
     private final Map<Row, String> refused = new LinkedHashMap<>();
     private final Map<Row, Receipt> duplicates = new LinkedHashMap<>();
 
+    private boolean metOldId;
+
     Round(Targets targets, @Nullable String defaultStream) {
         this.targets = targets;
         this.defaultStream = defaultStream;
@@ -120,6 +122,7 @@ final class Round {
                 if (owner != null && !owner.version().equals(row.version())) {
                     // One record stands for one row, also if two rows make the same event.
                     refused.put(row, Proof.taken(receipt));
+                    metOldId = true;
                     return;
                 }
                 confirmed.add(row);
@@ -135,9 +138,14 @@ final class Round {
                     throw error;
                 }
                 refused.put(row, error.code() + ": " + error.fault().message());
+                metOldId |=
+                        error.code() == ErrorCode.DUPLICATE_ID
+                                || error.code() == ErrorCode.ID_TOO_OLD;
             }
         });
-        refuse(Proof.failures(client, duplicates));
+        Map<Row, String> unproven = Proof.failures(client, duplicates);
+        metOldId |= !unproven.isEmpty();
+        refuse(unproven);
     }
 
     /** Adds refusals, also of rows that were confirmed. */
@@ -145,6 +153,11 @@ final class Round {
         refused.putAll(reasons);
         duplicates.keySet().removeAll(reasons.keySet());
         confirmed.removeIf(reasons::containsKey);
+    }
+
+    /** Returns true if a row is refused because the stream has seen its id, or may have. */
+    boolean metOldId() {
+        return metOldId;
     }
 
     List<Row> confirmed() {

@@ -16,6 +16,11 @@ public interface Supervisor {
         return Map.of();
     }
 
+    /** Names the setting with the address of the database, for advice. */
+    default String urlSetting() {
+        return "database.url";
+    }
+
     /** Returns false to refuse the rows for a stream, which is named with its namespace. */
     default boolean allows(String stream) {
         return true;

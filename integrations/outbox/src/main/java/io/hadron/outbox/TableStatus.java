@@ -60,7 +60,7 @@ public record TableStatus(
             return !status.served && session.isShared() ? status.behindPooler() : status;
         } catch (SQLException e) {
             if (SqlFailure.of(e).isPermanent()) {
-                throw config.database().refusal(e);
+                throw config.database().refusal(e, Supervisor.NONE.urlSetting());
             }
             throw new SQLException(
                     config.database().describe(e), e.getSQLState(), e.getErrorCode(), e);

@@ -48,15 +48,16 @@ public final class OutboxService extends PausableService implements Supervisor {
                             this);
             runUntilPause(Executors.callable(connector::run));
         } catch (OutboxException e) {
-            throw new Unusable(
-                    e.getMessage()
-                            + "; "
-                            + e.advice().replace("database.url", "the Account's endpoint")
-                            + ".");
+            throw new Unusable(e.getMessage() + "; " + e.advice() + ".");
         } finally {
             scope.activity().note("");
             succeeded();
         }
+    }
+
+    @Override
+    public String urlSetting() {
+        return "the Account's endpoint";
     }
 
     private void say(String text) {
