@@ -4,6 +4,8 @@ import io.hadron.cli.output.Table;
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.StoredTexts;
+import io.hadron.operations.StoredTexts.StepCause;
 import io.hadron.operations.pipeline.Stages;
 import io.hadron.proto.batch.KeyHash;
 import java.nio.charset.StandardCharsets;
@@ -86,13 +88,13 @@ record InstanceAdvice(
     }
 
     private void addForParked(List<String> lines) {
-        if (hasReason("can only be cancelled")) {
+        if (hasReason(StepCause.EVENT_NOT_KEPT)) {
             lines.add(
                     "The event came before feature level 13, so its value was not kept. At that level (hadron cluster upgrade), cancel the instance and publish the event again.");
             lines.add("Next: " + command("cancel"));
             return;
         }
-        if (info().event().key() == null && hasReason("no event can end this wait")) {
+        if (info().event().key() == null && hasReason(StepCause.WAIT_WITHOUT_KEY)) {
             lines.add("Publish the event again with a key; a retry fails in the same way.");
             lines.add("Next: " + command("cancel") + " --compensate");
             return;
@@ -106,7 +108,7 @@ record InstanceAdvice(
                                 + publish(stage));
             }
         }
-        if (hasReason("the awaited event is larger than 1 MiB")) {
+        if (hasReason(StepCause.AWAITED_EVENT_NOT_KEPT)) {
             lines.add(
                     "That event came before feature level 13, and was not kept. At that level (hadron cluster upgrade), send it again, then retry.");
         }
@@ -139,9 +141,8 @@ record InstanceAdvice(
         lines.add("  If it was not:  " + resolve + " --reject WHY");
     }
 
-    private boolean hasReason(String end) {
-        return info().timeline().stream()
-                .anyMatch(step -> step.who().isEmpty() && step.text().endsWith(end));
+    private boolean hasReason(StepCause cause) {
+        return info().timeline().stream().anyMatch(step -> StoredTexts.causeOf(step) == cause);
     }
 
     private String command(String verb) {

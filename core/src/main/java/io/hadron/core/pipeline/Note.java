@@ -23,6 +23,14 @@ public record Note(
     public static final String NOT_KEPT =
             "the reason was not kept, because open instances fill the node's heap";
 
+    // Timelines store only the text of a reason, so tools recognize these three by their last
+    // words.
+    public static final String EVENT_NOT_KEPT =
+            "the event is larger than 1 MiB; it can only be cancelled";
+    public static final String AWAITED_EVENT_NOT_KEPT = "the awaited event is larger than 1 MiB";
+    public static final String WAIT_WITHOUT_KEY =
+            "the instance's event has no key, so no event can end this wait";
+
     public Note {
         text = text.equals(NOT_KEPT) ? NOT_KEPT : text; // all such lines share one string
     }

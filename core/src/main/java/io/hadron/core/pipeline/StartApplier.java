@@ -82,8 +82,7 @@ final class StartApplier {
         pipeline.count(Pipeline.Count.STARTED, 1);
         // Neither case goes to the dead letters: a ring of pipelines could lead the letter back.
         if (event.truncated()) {
-            parkAtStart(
-                    pipeline, instance, "the event is larger than 1 MiB; it can only be cancelled");
+            parkAtStart(pipeline, instance, Note.EVENT_NOT_KEPT);
         } else if (event.hops() >= PipelineLimits.HOPS) {
             parkAtStart(
                     pipeline,

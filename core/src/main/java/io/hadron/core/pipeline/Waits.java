@@ -46,7 +46,7 @@ final class Waits {
                         : Math.max(1, atMs + wallAheadMs + await.timeout().toMillis());
         pipeline.queue(run).add(run);
         if (!await.types().isEmpty() && run.instance.keyHash == InputEvent.NO_KEY) {
-            fail(run, atMs, "the instance's event has no key, so no event can end this wait");
+            fail(run, atMs, Note.WAIT_WITHOUT_KEY);
         } else {
             takeMail(run, atMs + wallAheadMs, atMs);
         }
@@ -219,7 +219,7 @@ final class Waits {
         if (mail != null && mail.truncated) {
             all.remove(mail);
             payloads.release(mail.blob);
-            fail(run, atMs, "the awaited event is larger than 1 MiB");
+            fail(run, atMs, Note.AWAITED_EVENT_NOT_KEPT);
         } else if (mail != null) {
             mail.takenBy = wait;
             run.absent =

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Json;
+import io.hadron.operations.StoredTexts;
 import java.util.List;
 
 /**
@@ -17,8 +18,6 @@ import java.util.List;
 public record Coverage(int featureLevel, long instances, long heldMs, List<String> missing) {
     public static final Coverage UNKNOWN = new Coverage(0, 0, 0, List.of());
 
-    private static final String NAMESPACE = "the namespace ";
-
     public Coverage {
         missing = List.copyOf(missing);
     }
@@ -30,15 +29,12 @@ public record Coverage(int featureLevel, long instances, long heldMs, List<Strin
 
     /** Returns the text in {@code missing} for a whole namespace. */
     public static String ofNamespace(String name, String why) {
-        return NAMESPACE + name + " (" + why + ")";
+        return "the namespace " + name + " (" + why + ")";
     }
 
     /** Returns the namespaces that were left out so that the others could be saved. */
     public List<String> lackedNamespaces() {
-        return missing.stream()
-                .filter(text -> text.startsWith(NAMESPACE))
-                .map(text -> text.substring(NAMESPACE.length()).split(" ", 2)[0])
-                .toList();
+        return StoredTexts.namespaces(missing);
     }
 
     public int format() {

@@ -1,0 +1,66 @@
+package io.hadron.operations;
+
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.core.model.Skips;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the facts that timelines, parked tasks and backups store only as sentences. The words in
+ * these patterns are part of the stored formats: a writer that changes them must add a pattern, and
+ * keep the old one.
+ */
+public final class StoredTexts {
+    private static final Pattern SKIP =
+            Pattern.compile(
+                    "(?s)(.*) To go on without this record, run hadron connector skip \\S+ --record ("
+                            + Skips.MARK
+                            + ")");
+    private static final Pattern NAMESPACE = Pattern.compile("the namespace (\\S+)");
+
+    /** The reason of a failure that a retry alone cannot mend. */
+    public enum StepCause {
+        EVENT_NOT_KEPT,
+        AWAITED_EVENT_NOT_KEPT,
+        WAIT_WITHOUT_KEY
+    }
+
+    /**
+     * A record that stops its source until it is skipped.
+     *
+     * @param fault the place of the record, and why it is refused
+     * @param mark names the record in a skip
+     */
+    public record BadRecord(String fault, String mark) {}
+
+    private StoredTexts() {}
+
+    /** Returns null for other steps, and for all texts of workers and operators. */
+    public static @Nullable StepCause causeOf(InstanceInfo.Step step) {
+        String text = step.who().isEmpty() ? step.text() : "";
+        if (text.endsWith("can only be cancelled")) {
+            return StepCause.EVENT_NOT_KEPT;
+        }
+        if (text.endsWith("the awaited event is larger than 1 MiB")) {
+            return StepCause.AWAITED_EVENT_NOT_KEPT;
+        }
+        return text.endsWith("no event can end this wait") ? StepCause.WAIT_WITHOUT_KEY : null;
+    }
+
+    /** Returns the record that the error of a connector or task names, or null. */
+    public static @Nullable BadRecord badRecord(@Nullable String error) {
+        Matcher found = SKIP.matcher(error == null ? "" : error);
+        return found.lookingAt() ? new BadRecord(found.group(1), found.group(2)) : null;
+    }
+
+    /** Returns the whole namespaces among the parts that a backup's point lacks. */
+    public static List<String> namespaces(List<String> missing) {
+        return missing.stream()
+                .map(NAMESPACE::matcher)
+                .filter(Matcher::lookingAt)
+                .map(found -> found.group(1))
+                .toList();
+    }
+}
