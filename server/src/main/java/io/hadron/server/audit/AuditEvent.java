@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param objects such as {@code Stream/shop/orders}
  * @param result {@link #OK}, {@link #UNCHANGED}, {@link #UNKNOWN}, or the name of an error code
+ * @param order the command behind the request, if the method does not tell it; see {@link Orders}
  */
 public record AuditEvent(
         Type type,
@@ -24,7 +25,8 @@ public record AuditEvent(
         String method,
         List<String> objects,
         String result,
-        String detail) {
+        String detail,
+        String order) {
     public static final String OK = "OK";
 
     /** The request succeeded, and found nothing to change. */
@@ -70,6 +72,16 @@ public record AuditEvent(
         detail = cut(failed ? hide(detail) : detail, MAX_DETAIL);
     }
 
+    public AuditEvent(
+            Type type,
+            Caller caller,
+            String method,
+            List<String> objects,
+            String result,
+            String detail) {
+        this(type, caller, method, objects, result, detail, "");
+    }
+
     public static AuditEvent login(Caller caller, String method) {
         return new AuditEvent(Type.LOGIN, caller, method, List.of(), OK, "");
     }
@@ -112,11 +124,15 @@ public record AuditEvent(
     }
 
     public AuditEvent withDetail(String text) {
-        return new AuditEvent(type, caller, method, objects, result, text);
+        return new AuditEvent(type, caller, method, objects, result, text, order);
+    }
+
+    public AuditEvent withOrder(String command) {
+        return new AuditEvent(type, caller, method, objects, result, detail, command);
     }
 
     public AuditEvent about(String object) {
-        return new AuditEvent(type, caller, method, List.of(object), result, detail);
+        return new AuditEvent(type, caller, method, List.of(object), result, detail, order);
     }
 
     /** Returns true if the cluster has changed, or may have. Such events are never merged. */
