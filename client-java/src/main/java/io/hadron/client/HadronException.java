@@ -1,6 +1,7 @@
 package io.hadron.client;
 
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public abstract sealed class HadronException extends RuntimeException {
     }
 
     private final transient Fault fault;
+    private FailureCause why = FailureCause.NONE;
 
     private HadronException(Fault fault, @Nullable Throwable cause) {
         super(text(fault), cause);
@@ -47,8 +49,28 @@ public abstract sealed class HadronException extends RuntimeException {
         return of(fault, null);
     }
 
-    /** Creates the exception whose type matches the fault's code, with a cause. */
+    /**
+     * Creates the exception whose type matches the fault's code, with a cause. A cause with the
+     * same code passes on its {@link #why()}.
+     */
     public static HadronException of(Fault fault, @Nullable Throwable cause) {
+        FailureCause why =
+                cause instanceof HadronException earlier && earlier.code() == fault.code()
+                        ? earlier.why
+                        : FailureCause.NONE;
+        return of(fault, why, cause);
+    }
+
+    /**
+     * Creates the exception whose type matches the fault's code, with the result of {@link #why()}.
+     */
+    public static HadronException of(Fault fault, FailureCause why, @Nullable Throwable cause) {
+        HadronException failure = typed(fault, cause);
+        failure.why = why;
+        return failure;
+    }
+
+    private static HadronException typed(Fault fault, @Nullable Throwable cause) {
         return switch (fault.code()) {
             case UNKNOWN_STREAM,
                     UNKNOWN_GROUP,
@@ -140,6 +162,11 @@ public abstract sealed class HadronException extends RuntimeException {
     /** Returns the stable error code. */
     public final ErrorCode code() {
         return fault.code();
+    }
+
+    /** Tells this failure from others of its code, such as a disk quota from a full disk. */
+    public final FailureCause why() {
+        return why;
     }
 
     /** Returns whether the same call may succeed later without a change by the caller. */

@@ -26,13 +26,21 @@ const PAGES = new Map(Object.entries({
 // Recovery, security and the feature level have no button.
 const WITHOUT_PAGE = /\/v1\/cluster\/(?!rebalance)/;
 
-/** @param {string} advice */
-export function forPeople(advice) {
-  if (advice.includes('Authorization: Bearer')) return 'Sign in with a valid password or token.';
-  return advice
-    .replace('POST it to /api/v1/apply', 'apply it')
+const SIGN_IN = 'Sign in with a valid password or token.';
+const BY_CAUSE = new Map(Object.entries({
+  NO_TOKEN: SIGN_IN,
+  NOT_SIGNED_IN: SIGN_IN,
+  STREAM_DIFFERS: 'the Documents page, edit the document, then apply it',
+  MIRROR_LOSSES: 'narrow the patterns, or see all losses by ticking “Allow data loss”',
+}));
+
+/**
+ * @param {string} advice
+ * @param {string | null} [cause] the header Hadron-Cause
+ */
+export function forPeople(advice, cause) {
+  return BY_CAUSE.get(cause ?? '') ?? advice
     .replace('POST /api/v1/session', 'the sign-in page')
-    .replace('with allowDataLoss=true dryRun=true', 'by ticking “Allow data loss”')
     .replace(ROUTE, (route, area) =>
       PAGES.has(area) && !WITHOUT_PAGE.test(route) ? `the ${PAGES.get(area)} page` : route)
     .replace(/ \([A-Z]+ \/api\/v1\/session\)/, '');

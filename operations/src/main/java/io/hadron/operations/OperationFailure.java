@@ -1,5 +1,6 @@
 package io.hadron.operations;
 
+import io.hadron.proto.FailureCause;
 import org.jspecify.annotations.Nullable;
 
 /** A failure with a message for the user and advice on what to do next. */
@@ -8,6 +9,8 @@ public final class OperationFailure extends RuntimeException {
 
     private final FailureKind kind;
     private final String advice;
+    private FailureCause why = FailureCause.NONE;
+    private String subject = "";
 
     public OperationFailure(FailureKind kind, String message, String advice) {
         this(kind, message, advice, null);
@@ -28,6 +31,26 @@ public final class OperationFailure extends RuntimeException {
     /** Creates a failure of an operation whose arguments are valid. */
     public static OperationFailure failed(String message, String advice) {
         return new OperationFailure(FailureKind.FAILED, message, advice);
+    }
+
+    /**
+     * Returns a copy for callers that act on this failure, or word its advice themselves.
+     *
+     * @param object the object that the advice names; empty = none
+     */
+    public OperationFailure because(FailureCause cause, String object) {
+        OperationFailure copy = new OperationFailure(kind, text(), advice, getCause());
+        copy.why = cause;
+        copy.subject = object;
+        return copy;
+    }
+
+    public FailureCause why() {
+        return why;
+    }
+
+    public String subject() {
+        return subject;
     }
 
     public FailureKind kind() {

@@ -15,6 +15,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.Suggestions;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.HealthCheck;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -145,7 +146,7 @@ public final class Session implements Call, AutoCloseable {
                 return true;
             }
         }
-        return failure.fault().message().contains("TLS");
+        return failure.why() == FailureCause.TLS;
     }
 
     private ClientBuilder builder(Target to) {
@@ -209,6 +210,11 @@ public final class Session implements Call, AutoCloseable {
 
     /** Prints the rows of a report, and then its notes. Returns the exit code. */
     public int print(Report<List<ObjectNode>> report, Table table) {
+        output.rows(report.json(), table);
+        return finish(report);
+    }
+
+    public <T> int print(Report<List<T>> report, io.hadron.cli.table.Table<T> table) {
         output.rows(report.json(), table);
         return finish(report);
     }

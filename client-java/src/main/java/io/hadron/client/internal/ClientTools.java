@@ -14,6 +14,7 @@ import io.hadron.client.Topics;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.admin.BackupCalls;
+import io.hadron.client.internal.admin.CauseCalls;
 import io.hadron.client.internal.admin.CredentialCopies;
 import io.hadron.client.internal.admin.DiskCalls;
 import io.hadron.client.internal.admin.LinkCalls;
@@ -77,6 +78,10 @@ public final class ClientTools {
 
     public RecordCheck recordCheck(String stream) {
         return new RecordCheck(admin.lane(), stream);
+    }
+
+    public CauseCalls causes() {
+        return new CauseCalls(admin.lane());
     }
 
     public LinkCalls links() {

@@ -78,15 +78,16 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                     offset,
                     found ->
                             reply.answer(
-                                    answer(
-                                            plain.getReason(),
-                                            "key "
-                                                    + found.key()
-                                                    + ": "
-                                                    + plain.getText()
-                                                    + " ("
-                                                    + first
-                                                    + ")")),
+                                    plain.toBuilder()
+                                            .setText(
+                                                    "key "
+                                                            + found.key()
+                                                            + ": "
+                                                            + plain.getText()
+                                                            + " ("
+                                                            + first
+                                                            + ")")
+                                            .build()),
                     _ -> reply.answer(plain));
         } else if (plain.getReason().equals("AHEAD")
                 || (fate instanceof OffsetFate.Waiting due
@@ -116,14 +117,26 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
      */
     void addBlockedKeys(GroupReport report, GroupPartition.Builder figures, Runnable then) {
         for (BlockedLane lane : report.blockedLanes(NAMED_KEYS)) {
+            long sinceMs = controller.machine().toWall(lane.sinceMs());
             figures.addBlockedKeys(
                     BlockedKey.newBuilder()
                             .setOffset(lane.first())
                             .setBehind(lane.behind())
-                            .setSinceMs(controller.machine().toWall(lane.sinceMs()))
+                            .setSinceMs(sinceMs)
+                            .setStuckSinceMs(stuckSinceMs(fateOf(lane.first()), sinceMs))
                             .setState(stateOf(lane.first())));
         }
         nameKeys(figures, 0, then);
+    }
+
+    /** In a backlog all keys wait long, although their first messages keep changing. */
+    private long stuckSinceMs(@Nullable OffsetFate first, long waitingSinceMs) {
+        if (first instanceof OffsetFate.Waiting due && due.attempts() == 0) {
+            return 0;
+        }
+        return first instanceof OffsetFate.InFlight flight && flight.attempt() == 1
+                ? Math.max(waitingSinceMs, controller.machine().toWall(flight.sinceMs()))
+                : waitingSinceMs;
     }
 
     private void nameKeys(GroupPartition.Builder figures, int index, Runnable then) {
@@ -164,13 +177,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                     undecided(intents.undecidedAt(offset));
             case OffsetFate.AheadOfHead _, OffsetFate.Finished _ when intents.isDropped(offset) ->
                     answer("FINISHED", "its transaction was rolled back, so it is never delivered");
-            case OffsetFate.BehindKey behind ->
-                    answer(
-                            "BEHIND_KEY",
-                            "waits since "
-                                    + time(behind.sinceMs())
-                                    + " for offset "
-                                    + behind.first());
+            case OffsetFate.BehindKey behind -> behindKey(behind);
             case OffsetFate.Delayed delayed ->
                     answer(
                             "DELAYED",
@@ -189,22 +196,14 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                             "LOCKED",
                             "its ack is part of transaction "
                                     + TransactionIds.text(lock.transaction())
-                                    + ", which has not ended");
+                                    + ", which has not ended",
+                            lock.transaction());
             case OffsetFate.BelowLowMark below ->
                     answer(
                             "REMOVED",
                             "retention has removed it; the first offset still there is "
                                     + below.lowMark());
-            case OffsetFate.AheadOfHead ahead ->
-                    answer(
-                            ahead.paused() ? "PAUSED" : "AHEAD",
-                            "not handed out yet: the group's head is "
-                                    + ahead.head()
-                                    + ", "
-                                    + recordsBetween(partition, ahead.head(), offset)
-                                    + " records before it"
-                                    + obstacle(group, intents, ahead.head(), offset)
-                                    + (ahead.paused() ? "; the group is paused" : ""));
+            case OffsetFate.AheadOfHead ahead -> ahead(ahead, offset);
             case OffsetFate.InFlight flight ->
                     answer(
                             "IN_FLIGHT",
@@ -239,6 +238,29 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
         };
     }
 
+    private ExplainResponse behindKey(OffsetFate.BehindKey behind) {
+        String text = "waits since " + time(behind.sinceMs()) + " for offset " + behind.first();
+        return answer("BEHIND_KEY", text).toBuilder().setBlockedBy(behind.first()).build();
+    }
+
+    private ExplainResponse ahead(OffsetFate.AheadOfHead ahead, long offset) {
+        StreamController partition = controller.partition();
+        long transaction = obstacle(group, partition.intents(), ahead.head(), offset);
+        return answer(
+                ahead.paused() ? "PAUSED" : "AHEAD",
+                "not handed out yet: the group's head is "
+                        + ahead.head()
+                        + ", "
+                        + recordsBetween(partition, ahead.head(), offset)
+                        + " records before it"
+                        + (transaction == 0
+                                ? ""
+                                : "; the group waits for transaction "
+                                        + TransactionIds.text(transaction))
+                        + (ahead.paused() ? "; the group is paused" : ""),
+                transaction);
+    }
+
     private static ExplainResponse undecided(@Nullable Intent intent) {
         return answer(
                 "UNDECIDED",
@@ -246,7 +268,8 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                         + (intent == null
                                 ? "its transaction"
                                 : "transaction " + TransactionIds.text(intent.transaction()))
-                        + " commits");
+                        + " commits",
+                intent == null ? 0 : intent.transaction());
     }
 
     private static String recordsBetween(StreamController partition, long from, long to) {
@@ -254,19 +277,25 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                 + partition.visible().recordsBetween(from, to);
     }
 
-    /** Names the open transaction that keeps an ordered group from reaching the offset. */
-    private static String obstacle(GroupInfo group, IntentTable intents, long head, long offset) {
+    /** Returns the open transaction that keeps an ordered group from reaching the offset, or 0. */
+    private static long obstacle(GroupInfo group, IntentTable intents, long head, long offset) {
         boolean strict =
                 group.spec().delivery().maxInFlight() == 1
                         && group.spec().ordering() == Ordering.NONE;
         Intent intent = intents.undecidedFrom(strict ? head - 1 : head);
         boolean waits = strict || group.spec().openTransactions() == OpenTransactions.WAIT;
-        return waits && intent != null && intent.from() < offset
-                ? "; the group waits for transaction " + TransactionIds.text(intent.transaction())
-                : "";
+        return waits && intent != null && intent.from() < offset ? intent.transaction() : 0;
     }
 
     private static ExplainResponse answer(String reason, String text) {
-        return ExplainResponse.newBuilder().setReason(reason).setText(text).build();
+        return answer(reason, text, 0);
+    }
+
+    private static ExplainResponse answer(String reason, String text, long transaction) {
+        return ExplainResponse.newBuilder()
+                .setReason(reason)
+                .setText(text)
+                .setTransaction(transaction)
+                .build();
     }
 }

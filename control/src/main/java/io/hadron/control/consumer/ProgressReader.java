@@ -188,6 +188,7 @@ public final class ProgressReader {
             return false;
         }
         if (walk == null && view.counts().open() > PipelineLimits.OPEN_INSTANCES) {
+            page.addWarned(pipeline.ref().toString());
             page.addWarnings(
                     pipeline.ref()
                             + " has too many open instances on "
@@ -242,6 +243,7 @@ public final class ProgressReader {
     private ProgressEntry.Builder entry(SchemaObject owner, GroupProgress whole) {
         GroupProgress progress = whole.limited();
         if (progress.head() < whole.head()) {
+            page.addWarned(owner.ref().toString());
             page.addWarnings(
                     owner.ref()
                             + " has more than "

@@ -18,6 +18,7 @@ import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.pipeline.PipelinesView;
 import io.hadron.core.pipeline.Resolution;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
@@ -60,7 +61,11 @@ record InstanceOrder(
             case ORDER_RERUN_LATEST -> give(Order.RERUN_LATEST);
             case ORDER_REDRIVE, ORDER_RESOLVE -> giveToRun();
             case ORDER_MISSING, UNRECOGNIZED ->
-                    Failures.of(ErrorCode.INVALID_REQUEST, "the order is unknown");
+                    Failures.builder(
+                                    ErrorCode.INVALID_REQUEST,
+                                    FailureCause.UNKNOWN_ORDER,
+                                    "the order is unknown")
+                            .build();
         };
     }
 
@@ -129,8 +134,9 @@ record InstanceOrder(
 
     private @Nullable Failure refusal(PipelineOutcome outcome) {
         String name = name(request.getOffset());
-        if (outcome instanceof PipelineOutcome.Unfit(String reason)) {
-            return Failures.of(ErrorCode.INSTANCE_STATE, name + ": " + reason);
+        if (outcome instanceof PipelineOutcome.Unfit(String reason, boolean ofRevision)) {
+            FailureCause cause = ofRevision ? FailureCause.UNFIT_REVISION : FailureCause.NONE;
+            return Failures.builder(ErrorCode.INSTANCE_STATE, cause, name + ": " + reason).build();
         }
         return outcome instanceof PipelineOutcome.Refused(Refusal refusal)
                 ? failure(refusal, name, request.getStage())
@@ -158,7 +164,7 @@ record InstanceOrder(
             if (instance != null
                     && (stage.isEmpty() || instance.isAt(stage, true))
                     && !isRepeated(order, instance)
-                    && step(order, offset) instanceof PipelineOutcome.Unfit(String reason)) {
+                    && step(order, offset) instanceof PipelineOutcome.Unfit(String reason, _)) {
                 if (response.getUnfit() == 0) {
                     response.setUnfitReason(name(offset) + ": " + reason);
                 }

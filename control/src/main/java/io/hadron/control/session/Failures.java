@@ -2,8 +2,11 @@ package io.hadron.control.session;
 
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
+import io.hadron.proto.wire.Problem;
+import java.util.List;
 
 /** Converts refusals and error codes to failures of the wire protocol. */
 public final class Failures {
@@ -21,6 +24,17 @@ public final class Failures {
                 .setOutcome(code.mayTakeEffect() ? Outcome.UNKNOWN : Outcome.DEFINITE)
                 .setMessage(message)
                 .setAdvice(code.advice());
+    }
+
+    /** A builder for a failure that programs must tell from others of its code. */
+    public static Failure.Builder builder(ErrorCode code, FailureCause cause, String message) {
+        return builder(code, message).setCause(cause.name());
+    }
+
+    /** The message of a failure with problems, of which there is at least one. */
+    public static String summary(List<Problem> problems) {
+        String first = problems.getFirst().getMessage();
+        return problems.size() == 1 ? first : problems.size() + " problems: " + first + " ...";
     }
 
     /** The failure for a refused batch. The batch was definitely not appended by this attempt. */

@@ -9,8 +9,8 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
-import io.hadron.proto.DiskQuotaAdvice;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import java.util.Map;
 import java.util.Set;
@@ -105,12 +105,17 @@ public final class DiskQuotas {
         }
         return Failures.builder(
                         ErrorCode.STORAGE_FULL,
+                        FailureCause.DISK_QUOTA,
                         stream
                                 + ": the namespace "
                                 + namespace.name()
                                 + " has reached its disk quota of "
                                 + quota)
-                .setAdvice(DiskQuotaAdvice.of(namespace.name().value()))
+                // The gateways of older nodes look for the name of this field.
+                .setAdvice(
+                        "Shorten the retention of streams in the namespace, delete some, or have an administrator raise spec.quota.disk of "
+                                + namespace.ref()
+                                + ". Publishing then resumes.")
                 .build();
     }
 

@@ -5,6 +5,7 @@ import io.hadron.core.pipeline.PipelineEntry.Order;
 import io.hadron.core.pipeline.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.PipelineEntry.PauseChanged;
 import io.hadron.core.pipeline.PipelineOutcome.Refusal;
+import io.hadron.core.pipeline.PipelineOutcome.Unfit;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
@@ -53,9 +54,9 @@ final class Orders {
         if (refusal != null) {
             return PipelineStep.refused(refusal);
         }
-        String misfit = misfit(pipeline, order, instance, stage);
+        Unfit misfit = misfit(pipeline, order, instance, stage);
         if (misfit != null) {
-            return PipelineStep.of(new PipelineOutcome.Unfit(misfit));
+            return PipelineStep.of(misfit);
         }
         if (order == Order.COMPENSATE) {
             if (instance.flow().cancelling) {
@@ -96,20 +97,20 @@ final class Orders {
                 && !instance.tasks().isEmpty();
     }
 
-    private static @Nullable String misfit(
+    private static @Nullable Unfit misfit(
             Pipeline pipeline, Order order, Instance instance, OptionalInt stage) {
         if (order.takesEnded()) {
             long keyCheck = instance.flow == null ? 0 : instance.flow.keyCheck;
             if (pipeline.graph().spec().unique()
                     && pipeline.keys.isOpen(instance.keyHash, keyCheck)) {
-                return "another instance of its key is open";
+                return new Unfit("another instance of its key is open");
             }
             String misfit =
                     stage.isEmpty()
                             ? null
                             : new Reruns(instance, instance.graph).misfit(stage.getAsInt());
             if (misfit != null) {
-                return misfit;
+                return new Unfit(misfit);
             }
         }
         if (!order.isLatest()) {
@@ -119,13 +120,15 @@ final class Orders {
         BitSet anew = OrderApplier.anew(instance, order, stage);
         for (StageRun task : order.isRerun() ? List.<StageRun>of() : instance.tasks()) {
             if (anew.get(task.stage) && task.needsOutcome() && !change.keepsPlace(task.stage)) {
-                return "the stage "
-                        + task.spec().name()
-                        + " may have had its effect, and revision "
-                        + pipeline.graph().revision()
-                        + " removes or moves it; resolve it first";
+                return new Unfit(
+                        "the stage "
+                                + task.spec().name()
+                                + " may have had its effect, and revision "
+                                + pipeline.graph().revision()
+                                + " removes or moves it; resolve it first");
             }
         }
-        return change.misfit(anew);
+        String difference = change.misfit(anew);
+        return difference == null ? null : new Unfit(difference, true);
     }
 }

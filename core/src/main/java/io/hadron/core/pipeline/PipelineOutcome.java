@@ -24,8 +24,16 @@ public sealed interface PipelineOutcome {
     /** An order or a worker was refused. Nothing has changed. */
     record Refused(Refusal reason) implements PipelineOutcome {}
 
-    /** An order does not fit the progress of its instance. Nothing has changed. */
-    record Unfit(String reason) implements PipelineOutcome {}
+    /**
+     * An order does not fit the progress of its instance. Nothing has changed.
+     *
+     * @param ofRevision the newest revision differs in a stage that the instance has passed
+     */
+    record Unfit(String reason, boolean ofRevision) implements PipelineOutcome {
+        public Unfit(String reason) {
+            this(reason, false);
+        }
+    }
 
     enum Refusal {
         UNKNOWN_INSTANCE,

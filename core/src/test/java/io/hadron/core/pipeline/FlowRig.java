@@ -249,7 +249,7 @@ class FlowRig extends Rig {
         PipelineOutcome outcome =
                 step(new PipelineInput.OrderGiven(order, ID, offset, stage, "me")).outcome();
         assertThat(outcome).isNotInstanceOf(PipelineOutcome.Refused.class);
-        return outcome instanceof PipelineOutcome.Unfit(String reason) ? reason : "";
+        return outcome instanceof PipelineOutcome.Unfit(String reason, _) ? reason : "";
     }
 
     /** Expects the phase of an instance, followed by the states of its stages. */

@@ -7,6 +7,7 @@ import io.hadron.control.share.Team;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.LoginRequest;
 import io.hadron.server.auth.Authentication;
@@ -104,7 +105,11 @@ public final class HttpAccess implements GatewayAccess {
 
     private static Refusal refusal(Failure failure) {
         ErrorCode code = Objects.requireNonNull(ErrorCode.of(failure.getCode()));
-        return new Refusal(code, failure.getMessage(), failure.getAdvice());
+        return new Refusal(
+                code,
+                FailureCause.of(failure.getCause()),
+                failure.getMessage(),
+                failure.getAdvice());
     }
 
     private record LiveGrant(Accepted accepted, Expiry expiry, AuthParts parts) implements Grant {

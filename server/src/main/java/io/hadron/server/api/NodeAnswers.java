@@ -21,6 +21,7 @@ import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.MaintenanceRequest;
 import io.hadron.proto.wire.MaintenanceResponse;
@@ -173,7 +174,10 @@ final class NodeAnswers {
         MetadataView before = metadata.fresh();
         if (id.equals(node.self()) && before.nodes().size() > 1) {
             throw new RequestFailure(
-                    Failures.builder(ErrorCode.IN_USE, "node " + id + " cannot remove itself")
+                    Failures.builder(
+                                    ErrorCode.IN_USE,
+                                    FailureCause.SELF_REMOVAL,
+                                    "node " + id + " cannot remove itself")
                             .setAdvice("Send the request to another node, with --url.")
                             .build());
         }

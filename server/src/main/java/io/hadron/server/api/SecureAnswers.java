@@ -12,6 +12,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.TokenInfo;
+import io.hadron.proto.WarningCause;
 import io.hadron.proto.wire.AnonymousCredential;
 import io.hadron.proto.wire.NodeSecurity;
 import io.hadron.proto.wire.SecurityResponse;
@@ -133,6 +134,8 @@ record SecureAnswers(
         for (SecurityWarning warning : warnings(api)) {
             own.addWarnings(
                     SettingWarning.newBuilder()
+                            .setCause(warning.cause().name())
+                            .setIssuer(warning.issuer())
                             .setText(warning.text())
                             .setAdvice(warning.advice()));
         }
@@ -162,12 +165,19 @@ record SecureAnswers(
                             "start or reconnect a majority of the cluster controller's voters; hadron cluster status names them"));
         }
         for (String trouble : node.cluster().certificateTroubles()) {
-            all.add(new SecurityWarning(trouble, "replace the node's certificate files"));
+            all.add(
+                    new SecurityWarning(
+                            WarningCause.CERTIFICATE,
+                            "",
+                            trouble,
+                            "replace the node's certificate files"));
         }
         int overdue = api.audit().overdue();
         if (overdue > 0) {
             all.add(
                     new SecurityWarning(
+                            WarningCause.AUDIT_UNWRITTEN,
+                            "",
                             SystemStreams.AUDIT + " cannot be written; waiting records: " + overdue,
                             "free disk space or start missing nodes; the node's log names the cause"));
         }

@@ -14,9 +14,11 @@ import io.hadron.core.model.TokenHash;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.WarningCause;
 import io.hadron.server.auth.Authentication.Accepted;
 import io.hadron.server.auth.Authentication.Refused;
 import io.hadron.server.config.SecurityWarning;
+import io.hadron.server.oidc.KeyTrouble;
 import io.hadron.server.oidc.SignedTokens;
 import io.hadron.server.oidc.Verdict;
 import java.util.ArrayList;
@@ -197,20 +199,26 @@ public final class Authenticator {
         signed.refresh(issuersOf(access.get()));
     }
 
-    /** Describes the Issuers that need an administrator. Findings rely on the first words. */
+    /** Describes the Issuers that need an administrator. */
     public List<SecurityWarning> issuerWarnings() {
         List<SecurityWarning> all = new ArrayList<>();
         for (IssuerInfo issuer : access.get().issuers()) {
-            String trouble = signed.troubleOf(issuer.spec());
+            KeyTrouble trouble = signed.troubleOf(issuer.spec());
             if (trouble != null) {
                 all.add(
                         new SecurityWarning(
-                                issuer.ref() + " lacks keys: " + trouble,
+                                trouble.hasOldKeys()
+                                        ? WarningCause.ISSUER_WITH_OLD_KEYS
+                                        : WarningCause.ISSUER_WITHOUT_KEYS,
+                                issuer.ref().name(),
+                                issuer.ref() + " lacks keys: " + trouble.text(),
                                 "check the Issuer and its provider, or put the key set into spec.keys"));
             }
             if (PublicIssuers.admitsAnybody(issuer.spec())) {
                 all.add(
                         new SecurityWarning(
+                                WarningCause.OPEN_ISSUER,
+                                issuer.ref().name(),
                                 issuer.ref() + " is too wide: " + PublicIssuers.FAULT,
                                 PublicIssuers.REMEDY));
             }

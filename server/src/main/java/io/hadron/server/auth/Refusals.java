@@ -3,6 +3,7 @@ package io.hadron.server.auth;
 import io.hadron.control.session.Failures;
 import io.hadron.core.model.PublicIssuers;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import java.time.Instant;
 
@@ -12,7 +13,7 @@ public final class Refusals {
             "Ask an administrator for a token (hadron token create), or start a session with hadron login.";
 
     static final Failure NO_TOKEN =
-            unauthorized(
+            noToken(
                     "this cluster requires a token, and the client sent none",
                     "Set HADRON_TOKEN or --token-file, or start a session with hadron login. In Java, call token(...) on the client's builder.");
     static final Failure TOO_LONG =
@@ -22,7 +23,7 @@ public final class Refusals {
     static final Failure UNKNOWN_TOKEN =
             unauthorized("the token is unknown, or no longer valid", GET_TOKEN);
     static final Failure NOT_ALONE =
-            unauthorized(
+            noToken(
                     "the token is unknown: it has spaces, quotes, slashes or other characters that no token has",
                     "Send the secret alone, without JSON or the word Bearer. Name a file with --token-file.");
     static final Failure REVOKED = unauthorized("the token was revoked", GET_TOKEN);
@@ -62,6 +63,12 @@ public final class Refusals {
 
     public static Failure unauthorized(String message, String advice) {
         return Failures.builder(ErrorCode.UNAUTHORIZED, message).setAdvice(advice).build();
+    }
+
+    private static Failure noToken(String message, String advice) {
+        return Failures.builder(ErrorCode.UNAUTHORIZED, FailureCause.NO_TOKEN, message)
+                .setAdvice(advice)
+                .build();
     }
 
     static Failure notReady(String message) {

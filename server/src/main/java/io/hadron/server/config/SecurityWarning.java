@@ -1,6 +1,7 @@
 package io.hadron.server.config;
 
 import io.hadron.core.model.SecurityMode;
+import io.hadron.proto.WarningCause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,8 +9,13 @@ import java.util.Map;
 
 /**
  * A setting that leaves a node unprotected. The node logs it at each start, and doctor shows it.
+ *
+ * @param issuer the name of the Issuer that it concerns; empty = none
  */
-public record SecurityWarning(String text, String advice) {
+public record SecurityWarning(WarningCause cause, String issuer, String text, String advice) {
+    public SecurityWarning(String text, String advice) {
+        this(WarningCause.OTHER, "", text, advice);
+    }
 
     public static List<SecurityWarning> of(ServerConfig config) {
         List<SecurityWarning> warnings = new ArrayList<>();

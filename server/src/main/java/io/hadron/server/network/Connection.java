@@ -3,6 +3,7 @@ package io.hadron.server.network;
 import io.hadron.control.session.Failures;
 import io.hadron.control.share.Team;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.session.OutOfMemory;
@@ -254,10 +255,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Liveness.
             return true;
         }
         refuse(
-                Failures.of(
+                Failures.builder(
                                 ErrorCode.UNAUTHORIZED,
+                                FailureCause.TLS,
                                 "this node requires TLS, and the connection is plain")
-                        .toBuilder()
                         .setAdvice(
                                 "Connect with hadron+tls:// and name the cluster's CA file. Upgrade a client that does not know this scheme.")
                         .build());

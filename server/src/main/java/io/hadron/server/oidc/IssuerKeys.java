@@ -107,7 +107,12 @@ final class IssuerKeys {
                                 : "the node does not know the token's key, and asks its issuer at most every ten seconds");
     }
 
-    synchronized @Nullable String trouble() {
+    synchronized @Nullable KeyTrouble trouble() {
+        String text = troubleText();
+        return text == null ? null : new KeyTrouble(text, !keys.isEmpty());
+    }
+
+    private synchronized @Nullable String troubleText() {
         if (failure == null) {
             return lastGood > 0 && keys.isEmpty()
                     ? (source.holdsKeys() ? "spec.keys has" : source.issuer() + " publishes")
@@ -172,7 +177,7 @@ final class IssuerKeys {
         boolean news = failure == null || !failure.summary().equals(cause.summary());
         failure = cause;
         if (news) {
-            LOG.warn("{}", trouble());
+            LOG.warn("{}", troubleText());
         }
     }
 

@@ -157,12 +157,13 @@ public final class SignedTokens implements AutoCloseable {
         return keys.values().stream()
                 .map(IssuerKeys::trouble)
                 .filter(Objects::nonNull)
+                .map(KeyTrouble::text)
                 .sorted()
                 .toList();
     }
 
     /** Returns the entry of {@link #troubles} for one issuer, or null. */
-    public @Nullable String troubleOf(IssuerSpec issuer) {
+    public @Nullable KeyTrouble troubleOf(IssuerSpec issuer) {
         IssuerKeys known = keys.get(KeySource.of(issuer));
         return known == null ? null : known.trouble();
     }

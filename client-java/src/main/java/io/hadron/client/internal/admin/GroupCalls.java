@@ -11,12 +11,15 @@ import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Starts;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.OlderNodeTexts;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.BlockedKey;
 import io.hadron.proto.wire.DelayedRequest;
 import io.hadron.proto.wire.DelayedResponse;
 import io.hadron.proto.wire.GroupListRequest;
 import io.hadron.proto.wire.GroupListResponse;
+import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.GroupRequest;
 import io.hadron.proto.wire.GroupSeekRequest;
 import io.hadron.proto.wire.SeekReport;
@@ -45,13 +48,28 @@ final class GroupCalls {
     }
 
     List<GroupInfo> list(String namespace) {
+        return surveyed(namespace).groups();
+    }
+
+    SurveyedGroups surveyed(String namespace) {
+        Map<GroupInfo.BlockedKey, Instant> stuck = new ConcurrentHashMap<>();
         GroupSurvey survey =
                 new GroupSurvey(
                         lane,
                         List.of(),
                         Method.GROUP_LIST,
-                        GroupListRequest.newBuilder().setNamespace(namespace).build());
-        return partial(survey);
+                        GroupListRequest.newBuilder().setNamespace(namespace).build(),
+                        figures -> addStuck(stuck, figures));
+        return new SurveyedGroups(partial(survey), stuck);
+    }
+
+    private static void addStuck(Map<GroupInfo.BlockedKey, Instant> stuck, GroupPartition figures) {
+        for (BlockedKey key : figures.getBlockedKeysList()) {
+            long sinceMs = OlderNodeTexts.stuckSinceMs(key);
+            if (sinceMs != 0) {
+                stuck.put(GroupsFromWire.key(key), Instant.ofEpochMilli(sinceMs));
+            }
+        }
     }
 
     GroupInfo describe(String group) {

@@ -56,7 +56,7 @@ final class GroupsFromWire {
                         p.getBlockedKeysList().stream().map(GroupsFromWire::key).toList()));
     }
 
-    private static GroupInfo.BlockedKey key(io.hadron.proto.wire.BlockedKey key) {
+    static GroupInfo.BlockedKey key(io.hadron.proto.wire.BlockedKey key) {
         return new GroupInfo.BlockedKey(
                 key.getKey(),
                 key.getOffset(),

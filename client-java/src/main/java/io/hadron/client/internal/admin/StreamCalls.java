@@ -33,20 +33,23 @@ final class StreamCalls {
     }
 
     Explanation explain(String stream, int partition, long offset, String group) {
-        String groupName = StreamName.parse(group).name();
-        ExplainResponse response =
-                calls.atLeader(
-                        Method.EXPLAIN,
-                        StreamName.parse(stream),
-                        partition,
-                        controlGroup ->
-                                ExplainRequest.newBuilder()
-                                        .setGroup(controlGroup)
-                                        .setOffset(offset)
-                                        .setConsumerGroup(groupName)
-                                        .build(),
-                        ExplainResponse.parser());
+        ExplainResponse response = askExplanation(stream, partition, offset, group);
         return new Explanation(response.getReason(), response.getText());
+    }
+
+    ExplainResponse askExplanation(String stream, int partition, long offset, String group) {
+        String groupName = StreamName.parse(group).name();
+        return calls.atLeader(
+                Method.EXPLAIN,
+                StreamName.parse(stream),
+                partition,
+                controlGroup ->
+                        ExplainRequest.newBuilder()
+                                .setGroup(controlGroup)
+                                .setOffset(offset)
+                                .setConsumerGroup(groupName)
+                                .build(),
+                ExplainResponse.parser());
     }
 
     long trim(String stream, int partition, long before) {

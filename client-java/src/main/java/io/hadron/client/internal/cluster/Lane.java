@@ -10,8 +10,8 @@ import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Connector;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Slowdowns;
-import io.hadron.proto.DiskQuotaAdvice;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.HealthCheck;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.frame.Method;
@@ -149,8 +149,7 @@ public final class Lane {
      */
     public boolean repeatsAfter(HadronException error) {
         return error.retryable()
-                && !(connector.isRelayed()
-                        && DiskQuotaAdvice.matches(error.code(), error.advice()));
+                && !(connector.isRelayed() && error.why() == FailureCause.DISK_QUOTA);
     }
 
     /** Returns whether the current thread is an event loop of this client. */

@@ -1,6 +1,5 @@
 package io.hadron.client.internal.cluster;
 
-import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.internal.net.Failures;
@@ -116,12 +115,12 @@ final class Retry<T> {
      * the node has reported, or else the error of the previous attempt.
      */
     private HadronException timedOut(HadronException last, @Nullable HadronException previous) {
-        Fault reason = last.fault();
+        HadronException reason = last;
         if (last.code() == ErrorCode.CONNECTION_LOST) {
             if (last.getCause() instanceof HadronException told) {
-                reason = told.fault();
+                reason = told;
             } else if (previous != null) {
-                reason = previous.fault();
+                reason = previous;
             }
         }
         Outcome outcome = mayHaveTakenEffect ? Outcome.UNKNOWN : Outcome.DEFINITE;
@@ -133,6 +132,7 @@ final class Retry<T> {
                         + " in "
                         + (time.toMillis() - leftMs())
                         + " ms, last error";
-        return HadronException.of(reason.during(tried).withOutcome(outcome), last);
+        return HadronException.of(
+                reason.fault().during(tried).withOutcome(outcome), reason.why(), last);
     }
 }

@@ -36,7 +36,9 @@ public final class Failures {
                         problems(failure.getProblemsList()),
                         failure.getLeader().isEmpty()
                                 ? null
-                                : new Fault.Leader(failure.getLeader(), failure.getKnownTerm())));
+                                : new Fault.Leader(failure.getLeader(), failure.getKnownTerm())),
+                OlderNodeTexts.causeOf(failure),
+                null);
     }
 
     /** Creates an exception with the code's default outcome. */

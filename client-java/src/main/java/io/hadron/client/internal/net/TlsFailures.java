@@ -5,6 +5,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.NodeAddress;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.tls.Certificates;
 import io.hadron.proto.wire.Failure;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts failed handshakes to exceptions. A refusal is final; a broken connection is retryable.
@@ -116,11 +116,9 @@ public final class TlsFailures {
         }
         ErrorCode code =
                 codes.isEmpty() || !codes.get(0).retryable() ? ErrorCode.UNAVAILABLE : codes.get(0);
-        return failure(
-                code,
-                peer + " takes no connection now",
-                "Retry; the node's log names the cause.",
-                null);
+        return HadronException.of(
+                Fault.of(code, Outcome.DEFINITE, peer + " takes no connection now")
+                        .withAdvice("Retry; the node's log names the cause."));
     }
 
     private static HadronException refused(String message, String advice, Throwable cause) {
@@ -132,8 +130,10 @@ public final class TlsFailures {
     }
 
     private static HadronException failure(
-            ErrorCode code, String message, String advice, @Nullable Throwable cause) {
+            ErrorCode code, String message, String advice, Throwable cause) {
         return HadronException.of(
-                Fault.of(code, Outcome.DEFINITE, message).withAdvice(advice), cause);
+                Fault.of(code, Outcome.DEFINITE, message).withAdvice(advice),
+                FailureCause.TLS,
+                cause);
     }
 }

@@ -4,6 +4,7 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.NodeAddress;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.tls.TlsVersions;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -65,7 +66,9 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
                                                                         peer
                                                                                 + " accepted the connection but did not finish the TLS handshake")
                                                                 .withAdvice(
-                                                                        "Check the port, and see the node's log."))),
+                                                                        "Check the port, and see the node's log."),
+                                                        FailureCause.TLS,
+                                                        null)),
                                 timeout.toMillis(),
                                 TimeUnit.MILLISECONDS);
         CompletableFuture.supplyAsync(tls::current, tls.worker())

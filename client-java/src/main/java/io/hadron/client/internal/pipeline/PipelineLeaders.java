@@ -6,6 +6,7 @@ import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.InstancesRequest;
 import io.hadron.proto.wire.InstancesResponse;
@@ -116,8 +117,7 @@ final class PipelineLeaders {
 
     /** An older node refuses the orders that it does not know as malformed. */
     static HadronException explained(HadronException refusal) {
-        if (refusal.code() != ErrorCode.INVALID_REQUEST
-                || !refusal.fault().message().equals("the order is unknown")) {
+        if (refusal.why() != FailureCause.UNKNOWN_ORDER) {
             return refusal;
         }
         return HadronException.of(tooOld("carry out this order"), refusal);

@@ -12,6 +12,7 @@ import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.client.internal.net.SingleRecords;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.PipelineHead;
@@ -329,7 +330,10 @@ final class StageSession implements ChannelHandler {
     }
 
     static HadronException noticesDropped() {
-        return Failures.of(ErrorCode.UNAVAILABLE, NOTICES_DROPPED);
+        return HadronException.of(
+                Fault.of(ErrorCode.UNAVAILABLE, NOTICES_DROPPED),
+                FailureCause.NOTICES_DROPPED,
+                null);
     }
 
     /** Returns the error for a report whose answer was lost, and that cannot be sent again. */
@@ -344,7 +348,7 @@ final class StageSession implements ChannelHandler {
 
     /** Returns true for the only refusal that leaves a completion committed. */
     static boolean dropsOnlyNotices(HadronException refusal) {
-        return refusal.fault().message().equals(NOTICES_DROPPED);
+        return refusal.why() == FailureCause.NOTICES_DROPPED;
     }
 
     void drain() {

@@ -4,6 +4,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.OlderNodeTexts;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ProgressEntry;
@@ -32,13 +33,13 @@ final class ProgressRound {
     private final List<ProgressRow> rows = new ArrayList<>();
     private final Set<ProgressReading.Answer> answers = new LinkedHashSet<>();
     private final List<ProgressReading.Unread> problems = new ArrayList<>();
-    private final Set<String> warnings;
+    private final Set<ProgressReading.Gap> gaps = new LinkedHashSet<>();
     private final List<String> hidden;
 
     ProgressRound(Lane lane, ProgressFindResponse found, ProgressReadRequest scope) {
         this.lane = lane;
         this.hidden = found.getHiddenList();
-        this.warnings = new LinkedHashSet<>(found.getWarningsList());
+        found.getWarningsList().forEach(text -> gaps.add(new ProgressReading.Gap("", text)));
         found.getPlacesList().forEach(place -> places.put(place.getGroup(), place));
         List<Long> streams =
                 places.values().stream()
@@ -63,11 +64,7 @@ final class ProgressRound {
                                 .toArray(CompletableFuture<?>[]::new))
                 .thenApply(done ->
                         new ProgressReading(
-                                rows,
-                                List.copyOf(answers),
-                                problems,
-                                List.copyOf(warnings),
-                                hidden));
+                                rows, List.copyOf(answers), problems, List.copyOf(gaps), hidden));
     }
 
     private CompletableFuture<Void> ask(List<ProgressPlace> open) {
@@ -145,7 +142,9 @@ final class ProgressRound {
                             0,
                             place.getPartition()));
         }
-        warnings.addAll(page.getWarningsList());
+        for (int i = 0; i < page.getWarningsCount(); i++) {
+            gaps.add(new ProgressReading.Gap(OlderNodeTexts.warned(page, i), page.getWarnings(i)));
+        }
         for (ProgressEntry entry : page.getEntriesList()) {
             rows.add(new ProgressRow(entry));
             cursors.put(place.getGroup(), entry);

@@ -2,15 +2,20 @@ package io.hadron.client.internal.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
+import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
 import org.junit.jupiter.api.Test;
 
 class PipelineLeadersTest {
     private static HadronException explained(String message) {
         return PipelineLeaders.explained(
-                HadronException.of(Fault.of(ErrorCode.INVALID_REQUEST, message)));
+                Failures.of(
+                        Failure.newBuilder()
+                                .setCode(ErrorCode.INVALID_REQUEST.number())
+                                .setMessage(message)
+                                .build()));
     }
 
     @Test

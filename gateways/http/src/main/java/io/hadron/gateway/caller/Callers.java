@@ -82,10 +82,7 @@ public final class Callers implements AutoCloseable {
             if (refusal.code() != ErrorCode.UNAUTHORIZED) {
                 throw Refusals.of(refusal);
             }
-            throw Refusals.of(
-                    refusal.code(),
-                    String.valueOf(refusal.getMessage()),
-                    "Send a valid token in the header Authorization: Bearer TOKEN, or sign in with POST /api/v1/session.");
+            throw Refusals.notSignedIn(refusal);
         }
     }
 

@@ -43,26 +43,7 @@ final class Wording {
             List.of(
                     phrase("Set HADRON_TOKEN .*|Pass a token with --token .*", BEARER),
                     phrase("Send the secret alone, .*", BEARER),
-                    phrase(
-                            "Retry; idempotent producers never duplicate\\.",
-                            "Retry. Records that were stored are then stored again, except on an OutTable stream."),
-                    phrase(
-                            "Retry, or allow more time with --timeout\\.",
-                            "Retry; if this lasts, see GET /api/v1/findings."),
-                    phrase(
-                            "(None needed:|Retry;) clients .*|Retry with the same request id\\.",
-                            "Retry."),
-                    phrase("; clients do so automatically|, with --url| --yes", ""),
-                    phrase(
-                            "in the time zone of this machine \\(Z\\)",
-                            "since times without a zone are UTC"),
-                    phrase("Event\\.id, pub --id or --id-field", "the parameter id"),
-                    phrase(
-                            "hadron apply -f FILE, or hadron sub STREAM --create",
-                            "PUT /api/v1/streams/NAMESPACE/NAME"),
-                    phrase(
-                            "hadron apply -f FILE, or hadron sub .* --create",
-                            "POST /api/v1/apply with a document of kind Group"),
+                    phrase(", with --url| --yes", ""),
                     phrase(
                             "hadron get (\\S+) -o yaml > FILE, .*",
                             "GET /api/v1/objects/$1?o=yaml, edit the document, then POST it to /api/v1/apply"),
@@ -90,8 +71,13 @@ final class Wording {
                 .replaceAll(flag -> Matcher.quoteReplacement(parameter(flag, route)));
     }
 
+    /** Words the advice of a failure. */
+    String advice(Throwable failure, String text, @Nullable Route route) {
+        return advice(HttpAdvice.byCause(failure, text), route);
+    }
+
     String advice(String text, @Nullable Route route) {
-        String result = AccessTokens.hide(text);
+        String result = HttpAdvice.byCode(AccessTokens.hide(text));
         for (Map.Entry<Pattern, String> phrase : PHRASES) {
             result = phrase.getKey().matcher(result).replaceAll(phrase.getValue());
         }

@@ -2,10 +2,16 @@ package io.hadron.gateway.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
 import io.hadron.gateway.admin.AdminRoutes;
 import io.hadron.gateway.insight.Polls;
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.AccessTokens;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +51,52 @@ class WordingTest {
                         .orElseThrow();
 
         assertThat(wording.advice(advice, route)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    NO_TOKEN | Send the header "Authorization: Bearer TOKEN".
+                    SELF_REMOVAL | Send the request to another node.
+                    DISK_QUOTA | reworded
+                    """)
+    void theCauseChoosesTheAdviceWhateverTheNodeSays(FailureCause cause, String expected) {
+        var remote =
+                HadronException.of(
+                        Fault.of(ErrorCode.IN_USE, "").withAdvice("reworded"), cause, null);
+
+        assertThat(
+                        wording.advice(
+                                new CompletionException(remote),
+                                "Nothing was done. reworded",
+                                null))
+                .isEqualTo("Nothing was done. " + expected);
+    }
+
+    @Test
+    void adviceNamesTheSubjectOfItsFailure() {
+        var differs =
+                OperationFailure.failed("", "reworded")
+                        .because(FailureCause.STREAM_DIFFERS, "Stream/a/b");
+
+        assertThat(wording.advice(differs, differs.advice(), null))
+                .startsWith("GET /api/v1/objects/Stream/a/b?o=yaml, edit");
+    }
+
+    @Test
+    void noDefaultAdviceReliesOnTheJavaClient() {
+        for (ErrorCode code : ErrorCode.values()) {
+            assertThat(wording.advice(code.advice(), null))
+                    .doesNotContain(
+                            ": clients ",
+                            "; clients ",
+                            "idempotent producers",
+                            "--timeout",
+                            "hadron sub",
+                            "Event.id");
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.Failure;
 import java.util.List;
@@ -56,7 +57,12 @@ final class Refusals {
                             CLUSTER_ADMIN ->
                             " lacks the right " + word(right) + on(target);
                 };
-        return Failures.builder(ErrorCode.FORBIDDEN, safe(who.id()) + lack)
+        boolean tokenHelps =
+                right != Right.NODE
+                        && (who.kind() == Identity.Kind.ANONYMOUS
+                                || who.kind() == Identity.Kind.NODE);
+        FailureCause cause = tokenHelps ? FailureCause.NO_TOKEN : FailureCause.NONE;
+        return Failures.builder(ErrorCode.FORBIDDEN, cause, safe(who.id()) + lack)
                 .setAdvice(advice(who, right, target))
                 .build();
     }

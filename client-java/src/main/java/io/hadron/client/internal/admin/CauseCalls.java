@@ -1,0 +1,60 @@
+package io.hadron.client.internal.admin;
+
+import io.hadron.client.Problem;
+import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.OlderNodeTexts;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.ChangeResponse;
+import io.hadron.proto.wire.SecurityRequest;
+import io.hadron.proto.wire.SecurityResponse;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Calls of {@code Admin} with the causes behind their texts, for which its released records have no
+ * place. They block.
+ */
+public final class CauseCalls {
+    private static final Set<String> MISSING =
+            Set.of("UNKNOWN_NAMESPACE", "UNKNOWN_STREAM", "UNKNOWN_OBJECT", "UNKNOWN_ROLE");
+
+    private final Lane lane;
+    private final BlockingCalls calls;
+
+    public CauseCalls(Lane lane) {
+        this.lane = lane;
+        this.calls = new BlockingCalls(lane);
+    }
+
+    public ExplainedMessage explain(String stream, int partition, long offset, String group) {
+        return ExplainedMessage.of(
+                new StreamCalls(lane).askExplanation(stream, partition, offset, group));
+    }
+
+    /** Lists the groups of a namespace; empty = of all. */
+    public SurveyedGroups groups(String namespace) {
+        return new GroupCalls(lane).surveyed(namespace);
+    }
+
+    public List<NodeWarnings> warnings() {
+        SecurityResponse status =
+                calls.call(
+                        Method.SECURITY_STATUS,
+                        SecurityRequest.getDefaultInstance(),
+                        SecurityResponse.parser());
+        return status.getNodesList().stream().map(NodeWarnings::of).toList();
+    }
+
+    /** Plans a change, and returns the problems that stay when the objects that it names exist. */
+    public List<Problem> problemsBesideMissingObjects(ChangeSet changes) {
+        ChangeResponse plan =
+                calls.call(Method.PLAN, FromWire.request(changes), ChangeResponse.parser());
+        return Failures.problems(
+                plan.getProblemsList().stream()
+                        .filter(problem -> !MISSING.contains(problem.getCode()))
+                        .filter(problem -> !OlderNodeTexts.isAboutMissingObject(problem))
+                        .toList());
+    }
+}
