@@ -15,6 +15,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.PartitionListener;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerMachine;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.replication.StopReason;
@@ -230,7 +231,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
      * Names the readers that still needed trimmed records. Must run in the turn of the trim, before
      * the controller hears of the new low mark.
      */
-    public List<String> trimWarnings(long lowMark) {
+    public List<NamingText> trimWarnings(long lowMark) {
         return machines.stream()
                 .flatMap(machine -> machine.trimWarnings(lowMark).stream())
                 .toList();

@@ -4,6 +4,8 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.ObjectBacklog;
 import java.util.ArrayList;
@@ -33,8 +35,8 @@ record GroupBacklog(ConsumerMachine machine, StreamController partition) {
         return all;
     }
 
-    List<String> trimWarnings(long lowMark, Function<ObjectId, String> groupName) {
-        List<String> warnings = new ArrayList<>();
+    List<NamingText> trimWarnings(long lowMark, Function<ObjectId, String> groupName) {
+        List<NamingText> warnings = new ArrayList<>();
         String place = partition.place().toString();
         for (ObjectId id : machine.groups()) {
             GroupReport report = Objects.requireNonNull(machine.report(id));
@@ -42,16 +44,16 @@ record GroupBacklog(ConsumerMachine machine, StreamController partition) {
             long unread = Math.max(0, lowMark - report.head());
             if (before.unfinished() + before.delayed() + unread > 0) {
                 warnings.add(
-                        place
-                                + ": the group "
-                                + groupName.apply(id)
-                                + " loses "
-                                + before.unfinished()
-                                + " unfinished messages, "
-                                + before.delayed()
-                                + " delayed messages, and "
-                                + unread
-                                + " offsets that it had not reached");
+                        NamingText.of(place + ": ")
+                                .naming(Kind.GROUP, "the group ", groupName.apply(id))
+                                .then(
+                                        " loses "
+                                                + before.unfinished()
+                                                + " unfinished messages, "
+                                                + before.delayed()
+                                                + " delayed messages, and "
+                                                + unread
+                                                + " offsets that it had not reached"));
             }
         }
         return warnings;

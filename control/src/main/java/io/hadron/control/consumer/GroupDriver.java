@@ -11,6 +11,7 @@ import io.hadron.core.consumer.ConsumerEntry;
 import io.hadron.core.consumer.ConsumerEntryCodec;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerMachine;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ObjectBacklog;
@@ -231,7 +232,7 @@ final class GroupDriver implements LogMachine {
     }
 
     @Override
-    public List<String> trimWarnings(long lowMark) {
+    public List<NamingText> trimWarnings(long lowMark) {
         return new GroupBacklog(machine(), partition).trimWarnings(lowMark, directory::groupName);
     }
 

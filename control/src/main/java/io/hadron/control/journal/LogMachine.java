@@ -1,5 +1,6 @@
 package io.hadron.control.journal;
 
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ObjectBacklog;
@@ -56,5 +57,5 @@ public interface LogMachine {
     List<ObjectBacklog> backlog();
 
     /** Names the objects that still need records of the partition below this offset. */
-    List<String> trimWarnings(long lowMark);
+    List<NamingText> trimWarnings(long lowMark);
 }

@@ -1,6 +1,8 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.PipelineView;
@@ -63,18 +65,18 @@ record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
                 .putAllStages(stages);
     }
 
-    List<String> trimWarnings(long lowMark) {
-        List<String> warnings = new ArrayList<>();
+    List<NamingText> trimWarnings(long lowMark) {
+        List<NamingText> warnings = new ArrayList<>();
         for (ObjectId id : pipelines.ids()) {
             PipelineView view = Objects.requireNonNull(pipelines.pipeline(id));
             if (view.head() < lowMark) {
                 warnings.add(
-                        partition.place()
-                                + ": the pipeline "
-                                + view.name()
-                                + " loses "
-                                + (lowMark - view.head())
-                                + " offsets that it had not read; its open instances keep their events");
+                        NamingText.of(partition.place() + ": ")
+                                .naming(Kind.PIPELINE, "the pipeline ", view.name())
+                                .then(
+                                        " loses "
+                                                + (lowMark - view.head())
+                                                + " offsets that it had not read; its open instances keep their events"));
             }
         }
         return warnings;

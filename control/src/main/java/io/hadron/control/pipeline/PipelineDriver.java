@@ -5,6 +5,7 @@ import io.hadron.control.journal.LogMachine;
 import io.hadron.control.journal.StoredMachine;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.pipeline.PipelineView;
@@ -153,7 +154,7 @@ public final class PipelineDriver implements LogMachine {
     }
 
     @Override
-    public List<String> trimWarnings(long lowMark) {
+    public List<NamingText> trimWarnings(long lowMark) {
         return term == null
                 ? List.of()
                 : new PipelineBacklog(view(), partition).trimWarnings(lowMark);

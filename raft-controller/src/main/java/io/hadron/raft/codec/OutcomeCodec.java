@@ -20,6 +20,8 @@ import io.hadron.core.cluster.MetadataOutcome.RefusalReason;
 import io.hadron.core.cluster.MetadataOutcome.Rejected;
 import io.hadron.core.cluster.MetadataOutcome.TermsStarted;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.NamingText;
+import io.hadron.core.model.NamingText.Mention;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
@@ -31,6 +33,7 @@ import io.hadron.proto.wire.CrcGroupTerms;
 import io.hadron.proto.wire.CrcKnownNode;
 import io.hadron.proto.wire.CrcLearnersSet;
 import io.hadron.proto.wire.CrcLevelRaised;
+import io.hadron.proto.wire.CrcMention;
 import io.hadron.proto.wire.CrcNodeAccepted;
 import io.hadron.proto.wire.CrcNodesDown;
 import io.hadron.proto.wire.CrcOutcome;
@@ -218,15 +221,31 @@ public final class OutcomeCodec {
                 .setColumn(problem.place().column())
                 .setMessage(problem.message())
                 .setAdvice(problem.advice())
+                .addAllMentions(
+                        problem.text().mentions().stream().map(OutcomeCodec::encode).toList())
+                .setMissingObject(problem.missingObject())
+                .build();
+    }
+
+    private static CrcMention encode(Mention mention) {
+        return CrcMention.newBuilder()
+                .setObject(mention.object())
+                .setStart(mention.start())
+                .setEnd(mention.end())
                 .build();
     }
 
     private static Problem decode(CrcProblem problem) {
+        List<Mention> mentions =
+                problem.getMentionsList().stream()
+                        .map(one -> new Mention(one.getObject(), one.getStart(), one.getEnd()))
+                        .toList();
         return new Problem(
                 ProblemCode.valueOf(problem.getCode()),
                 new Place(problem.getFile(), problem.getLine(), problem.getColumn()),
-                problem.getMessage(),
-                problem.getAdvice());
+                new NamingText(problem.getMessage(), mentions),
+                problem.getAdvice(),
+                problem.getMissingObject());
     }
 
     private static CrcRefusal encode(Refusal refusal) {

@@ -21,6 +21,8 @@ import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeMode;
@@ -107,6 +109,13 @@ class MembershipCodecTest {
         List<Problem> problems = new ArrayList<>();
         for (ProblemCode code : ProblemCode.values()) {
             problems.add(new Problem(code, new Place("a.yaml", 3, 4), "m", "a"));
+            problems.add(
+                    new Problem(
+                                    code,
+                                    Place.NONE,
+                                    NamingText.of("m").naming(Kind.GROUP, " ", "a/b"),
+                                    "a")
+                            .aboutMissingObject());
         }
         List<AppliedChange> changes =
                 Arrays.stream(AppliedChange.ChangeAction.values())

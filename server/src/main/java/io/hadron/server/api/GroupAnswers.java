@@ -14,6 +14,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerInput;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.GroupInfo;
@@ -32,10 +33,12 @@ import io.hadron.proto.wire.GroupSeekRequest;
 import io.hadron.proto.wire.SeekReport;
 import io.hadron.proto.wire.Start;
 import io.hadron.proto.wire.TrimRequest;
-import io.hadron.proto.wire.TrimResponse;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Redaction;
+import io.hadron.server.api.access.Redaction.Trimmed;
 import io.hadron.server.cluster.ClusterSight;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.SortedMap;
@@ -199,7 +202,7 @@ final class GroupAnswers {
         return new Part(group, consumers);
     }
 
-    TrimResponse trim(TrimRequest request) throws RequestFailure, InterruptedException {
+    Trimmed trim(TrimRequest request) throws RequestFailure, InterruptedException {
         StreamController partition = partition(request.getGroup());
         PartitionLookup.requireWritable(partition.place());
         if (request.getBefore() < -1) {
@@ -211,7 +214,7 @@ final class GroupAnswers {
         }
         long before = request.getBefore() == -1 ? Long.MAX_VALUE : request.getBefore();
         return ShardCalls.await(
-                ShardCalls.<TrimResponse>ask(
+                ShardCalls.<Trimmed>ask(
                         partition.shard(),
                         reply -> {
                             if (partition.isServing()) {
@@ -227,21 +230,22 @@ final class GroupAnswers {
                         }));
     }
 
-    private TrimResponse trimmed(StreamController partition, long wanted, long earlier, long mark) {
-        TrimResponse.Builder response = TrimResponse.newBuilder().setLowMark(mark);
+    private Trimmed trimmed(StreamController partition, long wanted, long earlier, long mark) {
+        List<NamingText> warnings = new ArrayList<>();
         ConsumerController consumers = partitions.consumersOf(partition.log().group());
         if (mark > earlier && consumers != null && consumers.isLeading()) {
-            response.addAllWarnings(consumers.trimWarnings(mark));
+            warnings.addAll(consumers.trimWarnings(mark));
         }
         SortedMap<Long, Intent> open = partition.intents().open();
         if (!open.isEmpty() && open.firstKey() < wanted) {
-            response.addWarnings(
-                    partition.place()
-                            + ": the records from offset "
-                            + mark
-                            + " on stay, because a transaction is open there; repeat this when it has ended (hadron tx list)");
+            warnings.add(
+                    NamingText.of(
+                            partition.place()
+                                    + ": the records from offset "
+                                    + mark
+                                    + " on stay, because a transaction is open there; repeat this when it has ended (hadron tx list)"));
         }
-        return response.build();
+        return new Trimmed(mark, warnings);
     }
 
     // ------------------------------------------------------------------ parts

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.PlannedChange;
 import io.hadron.core.cluster.planner.Warning;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -15,6 +16,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Change;
 import io.hadron.proto.wire.ChangeResponse;
 import io.hadron.proto.wire.FieldChange;
+import io.hadron.proto.wire.Mention;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -110,6 +112,19 @@ final class SchemaWire {
                                 .setCode(problem.code().name())
                                 .setMessage(problem.message())
                                 .setAdvice(problem.advice())
+                                .addAllMentions(mentions(problem.text()))
+                                .setMissingObject(problem.missingObject())
+                                .build())
+                .toList();
+    }
+
+    private static List<Mention> mentions(NamingText text) {
+        return text.mentions().stream()
+                .map(one ->
+                        Mention.newBuilder()
+                                .setObject(one.object())
+                                .setStart(one.start())
+                                .setEnd(one.end())
                                 .build())
                 .toList();
     }
@@ -119,12 +134,9 @@ final class SchemaWire {
         Set<ErrorCode> codes = EnumSet.noneOf(ErrorCode.class);
         problems.forEach(problem -> codes.add(codeOf(problem.code())));
         ErrorCode code = codes.size() == 1 ? codes.iterator().next() : ErrorCode.INVALID_DDL;
-        String message =
-                problems.size() == 1
-                        ? problems.getFirst().message()
-                        : problems.size() + " problems: " + problems.getFirst().message() + " ...";
+        var wire = problems(problems);
         return new RequestFailure(
-                Failures.builder(code, message).addAllProblems(problems(problems)).build());
+                Failures.builder(code, Failures.summary(wire)).addAllProblems(wire).build());
     }
 
     private static ErrorCode codeOf(ProblemCode code) {

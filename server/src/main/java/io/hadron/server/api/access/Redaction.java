@@ -1,6 +1,9 @@
 package io.hadron.server.api.access;
 
+import io.hadron.control.session.Failures;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamingText;
+import io.hadron.core.model.NamingText.Mention;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
@@ -21,26 +24,24 @@ import io.hadron.proto.wire.Problem;
 import io.hadron.proto.wire.TrimResponse;
 import io.hadron.proto.wire.TxInfo;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Removes from an answer the names and the contents that its caller may not see. */
 public record Redaction(Guard guard) {
-    private static final String OTHER = "another object";
-    private static final String HIDDEN = "(needs the right consume)";
-    private static final String NAME = "([\\w-]+)/([\\w.~-]+)";
-    private static final Pattern OBJECT =
-            Pattern.compile(
-                    "\\b(Stream/|Group/|Pipeline/|Connector/|Job/|Account/|Plugin/|Schedule/|the group |the pipeline )"
-                            + NAME);
 
-    /** A ring of pipelines names its streams without their kind. */
-    private static final Pattern BARE_STREAM = Pattern.compile("(?<= )()" + NAME + "(?= ->|$)");
+    private static final String HIDDEN = "(needs the right consume)";
+
+    /** The result of a trim. Only a redaction turns it into an answer. */
+    public record Trimmed(long lowMark, List<NamingText> warnings) {}
 
     public ChangeResponse of(ChangeResponse response) {
         ChangeResponse.Builder shown = response.toBuilder();
         shown.getProblemsBuilderList().forEach(this::redact);
         for (Change.Builder change : shown.getChangesBuilderList()) {
-            List<String> warnings = names(change.getWarningsList());
+            List<String> warnings =
+                    change.getWarningsList().stream()
+                            .map(NamingText::of)
+                            .map(names()::shown)
+                            .toList();
             change.clearWarnings().addAllWarnings(warnings);
         }
         return shown.build();
@@ -53,18 +54,13 @@ public record Redaction(Guard guard) {
         }
         Failure.Builder shown = failure.toBuilder();
         shown.getProblemsBuilderList().forEach(this::redact);
-        return shown.setMessage(
-                        failure.getMessage()
-                                .replace(
-                                        failure.getProblems(0).getMessage(),
-                                        shown.getProblems(0).getMessage()))
-                .build();
+        return shown.setMessage(Failures.summary(shown.getProblemsList())).build();
     }
 
-    public TrimResponse of(TrimResponse response) {
-        return response.toBuilder()
-                .clearWarnings()
-                .addAllWarnings(names(response.getWarningsList()))
+    public TrimResponse of(Trimmed trimmed) {
+        return TrimResponse.newBuilder()
+                .setLowMark(trimmed.lowMark())
+                .addAllWarnings(trimmed.warnings().stream().map(names()::shown).toList())
                 .build();
     }
 
@@ -175,41 +171,22 @@ public record Redaction(Guard guard) {
     }
 
     private void redact(Problem.Builder problem) {
-        String message = names(OBJECT, problem.getMessage());
-        if (problem.getCode().equals(ProblemCode.ENDLESS_PIPELINE.name())) {
-            message = names(BARE_STREAM, message);
-        } else if (!message.equals(problem.getMessage())) {
+        boolean ring = problem.getCode().equals(ProblemCode.ENDLESS_PIPELINE.name());
+        List<Mention> mentions =
+                ring && problem.getMentionsCount() == 0
+                        ? UnmarkedNames.ofRing(problem.getMessage())
+                        : problem.getMentionsList().stream()
+                                .map(one ->
+                                        new Mention(one.getObject(), one.getStart(), one.getEnd()))
+                                .toList();
+        NamingText text = new NamingText(problem.getMessage(), mentions);
+        if (!ring && names().hidesAny(text)) {
             problem.setAdvice("ask an administrator, who can see that object");
         }
-        problem.setMessage(message);
+        problem.setMessage(names().shown(text)).clearMentions();
     }
 
-    private List<String> names(List<String> texts) {
-        return texts.stream().map(text -> names(OBJECT, text)).toList();
-    }
-
-    /**
-     * Only the name decides. A look-up would tell whether a name in the caller's own text exists.
-     */
-    private String names(Pattern pattern, String text) {
-        return pattern.matcher(text)
-                .replaceAll(found -> {
-                    Kind kind =
-                            switch (found.group(1)) {
-                                case "Group/", "the group " -> Kind.GROUP;
-                                case "Pipeline/", "the pipeline " -> Kind.PIPELINE;
-                                case "Connector/" -> Kind.CONNECTOR;
-                                case "Schedule/" -> Kind.SCHEDULE;
-                                case "Job/" -> Kind.JOB;
-                                case "Account/" -> Kind.ACCOUNT;
-                                case "Plugin/" -> Kind.PLUGIN;
-                                default -> Kind.STREAM;
-                            };
-                    return guard.allows(
-                                    Right.VIEW,
-                                    new Target.Named(kind, found.group(2), found.group(3)))
-                            ? "$0"
-                            : OTHER;
-                });
+    private NameFilter names() {
+        return new NameFilter(guard);
     }
 }
