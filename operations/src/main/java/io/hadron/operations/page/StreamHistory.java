@@ -2,7 +2,7 @@ package io.hadron.operations.page;
 
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
-import io.hadron.client.internal.admin.AdminCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.PartitionHistory;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 record StreamHistory(String name, long id, List<PartitionHistory> partitions) {
     static StreamHistory of(Call call, String stream, StartAt start) {
         long id = call.admin().metadata(List.of(stream)).getFirst().id();
-        return new StreamHistory(stream, id, ((AdminCalls) call.admin()).histories(stream, start));
+        return new StreamHistory(stream, id, ClientTools.of(call.admin()).histories(stream, start));
     }
 
     List<PartitionOffsets> offsets() {

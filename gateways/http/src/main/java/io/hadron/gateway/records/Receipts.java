@@ -5,7 +5,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.Receipt;
 import io.hadron.client.ReceiptCallback;
-import io.hadron.client.internal.publish.Burst;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.operations.LazyJson;
 import io.hadron.operations.data.ReceiptRow;
@@ -57,7 +57,7 @@ final class Receipts {
         if (upload.count() == 1) {
             send(publisher, upload);
         } else {
-            Burst.run(publisher, () -> send(publisher, upload));
+            ClientTools.burst(publisher, () -> send(publisher, upload));
         }
         if (unfinished.decrementAndGet() > 0) {
             finished.await();

@@ -5,7 +5,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.TopicMessage;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
@@ -61,7 +61,7 @@ final class ForwardedSettlements implements AutoCloseable {
         boolean warned = false;
         while (!answers.isShutdown()) {
             try (Puller<TopicMessage> puller =
-                    Pulling.requests(nodeClient.get().topics(), topic, memory)) {
+                    ClientTools.pullRequests(nodeClient.get().topics(), topic, memory)) {
                 current = puller;
                 tried.complete(null);
                 warned = false;

@@ -6,7 +6,7 @@ import io.hadron.client.ReadMemory;
 import io.hadron.client.StageTask;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pipeline.TaskTicket;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
@@ -42,7 +42,7 @@ record Source<T, R>(
                 "",
                 MEMBER_IDLE,
                 client ->
-                        Pulling.messages(
+                        ClientTools.pullMessages(
                                 client.subscription(streamOf(client, group)).group(group.name()),
                                 memory),
                 offer ->
@@ -69,7 +69,7 @@ record Source<T, R>(
                 stage.worker(),
                 MEMBER_IDLE,
                 client ->
-                        Pulling.tasks(
+                        ClientTools.pullTasks(
                                 client.stage(stage.pipeline(), stage.name()).name(stage.worker()),
                                 memory),
                 offer ->
@@ -83,7 +83,7 @@ record Source<T, R>(
                 "Topic/" + pattern,
                 "",
                 RESPONDER_IDLE,
-                client -> Pulling.requests(client.topics(), pattern, memory),
+                client -> ClientTools.pullRequests(client.topics(), pattern, memory),
                 offer ->
                         new Received.Request(
                                 TopicRow.of(offer.content(), new RecordJson(jsonValues)), ""));
