@@ -101,6 +101,7 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
+    <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <snappy.version>1.1.10.12</snappy.version>
     <uplot.version>1.6.30</uplot.version>
@@ -395,6 +396,17 @@
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-yaml</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

@@ -29,6 +29,7 @@ public final class Gateway implements HttpGateway {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
     private final List<AutoCloseable> parts = new ArrayList<>();
+    private final List<Route> routes = new ArrayList<>();
     private final Router router;
 
     /** The entry for the node's service loader. */
@@ -39,11 +40,11 @@ public final class Gateway implements HttpGateway {
         }
     }
 
-    private Gateway(GatewayHost host) {
+    Gateway(GatewayHost host) {
         MemoryBudget budget = host.memory();
         Callers callers = closing(new Callers(host));
         Polls polls = new Polls(host::schemaVersion);
-        List<Route> routes = new ArrayList<>(AdminRoutes.routes(polls));
+        routes.addAll(AdminRoutes.routes(polls));
         routes.addAll(new PublishRoutes(budget, host::schemaVersion).routes());
         routes.addAll(new ReadRoutes(budget).routes());
         routes.addAll(new TopicRoutes(budget).routes());
@@ -55,6 +56,10 @@ public final class Gateway implements HttpGateway {
         Router.Pages pages = new ConsoleFiles();
         routes.add(OpenApi.route(routes, host.config().admin().url()));
         router = new Router(routes, pages, host.config(), budget, callers::authenticate);
+    }
+
+    List<Route> routes() {
+        return routes;
     }
 
     private <T extends AutoCloseable> T closing(T part) {

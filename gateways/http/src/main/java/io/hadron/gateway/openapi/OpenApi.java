@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.gateway.route.HttpAnswer;
+import io.hadron.gateway.route.JsonType;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -20,13 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes routes in OpenAPI 3.0. The schemas of JSON are in {@code schemas.json}, which a test
- * derives from real requests and answers.
+ * generates from the records that the routes declare: their Javadoc is not there at run time.
  */
 public final class OpenApi {
     private static final String JSON = "application/json";
     private static final String COMPONENTS = "#/components/";
-
-    private final JsonNode schemas = resource("schemas.json");
 
     private OpenApi() {}
 
@@ -43,7 +42,7 @@ public final class OpenApi {
                             public synchronized HttpAnswer<JsonNode> answer(Request request) {
                                 if (bytes == null) {
                                     bytes =
-                                            Json.compact(new OpenApi().document(table, publicUrl))
+                                            Json.compact(document(table, publicUrl))
                                                     .getBytes(StandardCharsets.UTF_8);
                                 }
                                 return HttpAnswer.shared(JSON, bytes);
@@ -51,14 +50,14 @@ public final class OpenApi {
                         });
     }
 
-    private ObjectNode document(List<Route> table, String publicUrl) {
+    private static ObjectNode document(List<Route> table, String publicUrl) {
         ObjectNode document = (ObjectNode) resource("frame.json");
         if (!publicUrl.isEmpty()) {
             document.withArrayProperty("servers")
                     .insertObject(0)
                     .put("url", publicUrl + Route.PREFIX);
         }
-        document.withObject("/components/schemas").set("Error", error());
+        document.withObject("/components/schemas").setAll((ObjectNode) resource("schemas.json"));
         for (Route route : table) {
             document.withObjectProperty("paths")
                     .withObjectProperty(route.path())
@@ -67,15 +66,7 @@ public final class OpenApi {
         return document;
     }
 
-    private ObjectNode error() {
-        ObjectNode body = schema("error");
-        body.putArray("required").add("error");
-        ArrayNode required = body.withObject("/properties/error").putArray("required");
-        List.of("code", "message", "advice", "outcome", "problems").forEach(required::add);
-        return body;
-    }
-
-    private ObjectNode operation(Route route) {
+    private static ObjectNode operation(Route route) {
         ObjectNode operation =
                 Json.object().put("operationId", id(route)).put("summary", route.summary());
         operation.putArray("tags").add(route.segments().getFirst());
@@ -140,13 +131,14 @@ public final class OpenApi {
                                 : schema);
     }
 
-    private ObjectNode body(Route route) {
+    private static ObjectNode body(Route route) {
+        JsonType json = route.bodyType();
         ObjectNode body = Json.object().put("required", true);
         route.bodies()
                 .forEach((type, description) -> {
                     ObjectNode schema =
-                            type.equals(JSON)
-                                    ? schema(route + " body")
+                            type.equals(JSON) && json != null
+                                    ? Json.object().set("allOf", Json.array().add(schema(json)))
                                     : type.endsWith("+json")
                                             ? Json.object()
                                             : text().put("format", "binary");
@@ -157,7 +149,7 @@ public final class OpenApi {
         return body;
     }
 
-    private ObjectNode answer(Route route) {
+    private static ObjectNode answer(Route route) {
         ObjectNode answer = Json.object().put("description", "Success.");
         ObjectNode headers = answer.putObject("headers");
         for (String name : List.of("Hadron-Notes", "Hadron-Shortfall")) {
@@ -172,7 +164,7 @@ public final class OpenApi {
             return answer;
         }
         ObjectNode content = answer.putObject("content");
-        if (schemas.has(route.toString()) || route.otherAnswers().isEmpty()) {
+        if (!route.answerTypes().isEmpty()) {
             content.putObject(JSON).set("schema", answerSchema(route));
         }
         route.otherAnswers().forEach(type -> content.putObject(type).set("schema", text()));
@@ -180,26 +172,30 @@ public final class OpenApi {
     }
 
     /** A route may answer with one object, or with a list for several. */
-    private ObjectNode answerSchema(Route route) {
-        ObjectNode one = schema(route.toString());
-        return schemas.has(route + " list")
-                ? Json.object().set("oneOf", Json.array().add(one).add(schema(route + " list")))
-                : one;
+    private static ObjectNode answerSchema(Route route) {
+        List<ObjectNode> forms = route.answerTypes().stream().map(OpenApi::schema).toList();
+        return forms.size() == 1
+                ? forms.getFirst()
+                : Json.object().set("anyOf", Json.array().addAll(forms));
     }
 
     private static boolean redirects(Route route) {
         return route.answerHeaders().containsKey("Location");
     }
 
-    private ObjectNode schema(String name) {
-        return schemas.get(name) instanceof ObjectNode known ? known.deepCopy() : Json.object();
+    private static ObjectNode schema(JsonType type) {
+        ObjectNode one = Json.object();
+        if (!type.name().isEmpty()) {
+            one.put("$ref", COMPONENTS + "schemas/" + type.name());
+        }
+        return type.isList() ? Json.object().put("type", "array").set("items", one) : one;
     }
 
     private static ObjectNode text() {
         return Json.object().put("type", "string");
     }
 
-    private static JsonNode resource(String name) {
+    static JsonNode resource(String name) {
         try (InputStream in =
                 Objects.requireNonNull(OpenApi.class.getResourceAsStream(name), name)) {
             return Json.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.TestNode;
+import io.hadron.operations.Json;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,7 @@ class NodeLossTest {
 
     @AutoClose private final TestNode first = start("first", "");
     private final Http http = first.http();
-    private final JsonNode paths = http.get("/openapi.json").ok().path("paths");
+    private final JsonNode document = http.get("/openapi.json").ok();
 
     @Test
     void aNodeIsDrainedLostAndRemoved() {
@@ -41,7 +42,7 @@ class NodeLossTest {
         http.post("/delete?object=Stream/default/far&allowDataLoss=true").ok();
 
         String recover = "/cluster/recover?leader=1&";
-        JsonNode forms = schema("/cluster/recover").path("oneOf");
+        JsonNode forms = schema("/cluster/recover").path("anyOf");
         http.post(recover + "allLost=true").error(409);
         assertDescribed(
                 http.post(recover + "acceptLoss=true&partition=default/orders/0").ok(),
@@ -70,13 +71,17 @@ class NodeLossTest {
     }
 
     private JsonNode schema(String path) {
-        return paths.path(path).at("/post/responses/200/content/application~1json/schema");
+        return document.path("paths")
+                .path(path)
+                .at("/post/responses/200/content/application~1json/schema");
     }
 
-    private static void assertDescribed(JsonNode answer, JsonNode schema) {
+    private void assertDescribed(JsonNode answer, JsonNode reference) {
+        JsonNode schema = document.at(reference.path("$ref").asText().substring(1));
         assertThat(answer.propertyStream().map(Map.Entry::getKey))
                 .isNotEmpty()
-                .hasSameElementsAs(
+                .containsAll(Json.texts(schema.path("required")))
+                .isSubsetOf(
                         schema.path("properties").propertyStream().map(Map.Entry::getKey).toList());
     }
 }

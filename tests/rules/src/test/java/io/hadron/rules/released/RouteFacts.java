@@ -11,10 +11,14 @@ import java.util.TreeSet;
 final class RouteFacts {
     private final Facts facts = new Facts();
 
-    private RouteFacts() {}
+    private final JsonNode document;
+
+    private RouteFacts(JsonNode document) {
+        this.document = document;
+    }
 
     static Facts of(JsonNode document) {
-        RouteFacts routes = new RouteFacts();
+        RouteFacts routes = new RouteFacts(document);
         String prefix = document.at("/servers/0/url").asText();
         for (var path : document.required("paths").properties()) {
             for (var method : path.getValue().properties()) {
@@ -65,13 +69,20 @@ final class RouteFacts {
     }
 
     private void addFields(String name, JsonNode schema) {
-        if (schema.has("items")) {
+        schema.path("allOf").forEach(part -> addFields(name, part));
+        schema.path("anyOf").forEach(form -> addFields(name, form));
+        if (schema.has("$ref")) {
+            addFields(name, document.requiredAt(schema.path("$ref").asText().substring(1)));
+        } else if (schema.has("items")) {
             addFields(name + "[]", schema.path("items"));
         } else if (schema.has("properties")) {
             schema.path("properties")
                     .forEachEntry((field, inner) -> addFields(name + "." + field, inner));
         } else if (schema.has("type") && !schema.path("type").asText().equals("object")) {
-            facts.add(name, schema.path("type").asText());
+            // Of several forms, the first is the promised one.
+            if (!facts.all().containsKey(name)) {
+                facts.add(name, schema.path("type").asText());
+            }
         }
     }
 }

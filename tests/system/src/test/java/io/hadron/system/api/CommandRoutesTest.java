@@ -33,9 +33,6 @@ import picocli.CommandLine.Model.OptionSpec;
 
 @Tag("slow")
 class CommandRoutesTest {
-    private static final Path SCHEMAS =
-            Path.of(
-                    "../../gateways/http/src/main/resources/io/hadron/gateway/openapi/schemas.json");
 
     @AutoClose private static Tour tour;
     private static List<Step> steps;
@@ -47,9 +44,6 @@ class CommandRoutesTest {
         tour = new Tour(data.resolve("node"));
         for (Step step : steps) {
             tour.play(step);
-        }
-        for (Step part : Step.parse(resource("rare.txt"))) {
-            tour.widen(part);
         }
     }
 
@@ -199,19 +193,15 @@ class CommandRoutesTest {
     }
 
     @Test
-    void theSchemasAreThoseOfRealAnswers() throws IOException {
-        JsonNode records = tour.schemas.path("GET /streams/{namespace}/{name}/records");
-        Shapes.shareContents(tour.schemas, records.at("/items/properties"));
-        if (Boolean.getBoolean("hadron.rewrite")) {
-            Shapes.dropBareNulls(tour.schemas);
-            Files.writeString(SCHEMAS, Shapes.text(tour.schemas, "") + "\n");
-        }
+    void answersAndBodiesFitTheirSchemas() {
+        assertThat(tour.undeclared).isEmpty();
+    }
 
-        assertThat(
-                        Shapes.differencesOfFields(
-                                "", Json.parse(Files.readString(SCHEMAS)), tour.schemas))
-                .as("-Dhadron.rewrite=true writes schemas.json anew")
-                .isEmpty();
+    @Test
+    void aMissingAWrongAndAnUndeclaredFieldAreFound() {
+        JsonNode response = routes().get("POST /topics/{topic}").at("/responses/200");
+        assertThat(tour.schemas.mistakes(response, Json.object().putNull("topic").put("sent", 1)))
+                .hasSize(3);
     }
 
     private static Map<String, JsonNode> routes() {

@@ -30,8 +30,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Plays steps on a node, by HTTP and by command, and keeps the differences and the shapes of the
- * answers.
+ * Plays steps on a node, by HTTP and by command, and keeps the differences between the answers, and
+ * from their schemas.
  */
 final class Tour implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -43,10 +43,11 @@ final class Tour implements AutoCloseable {
             Pattern.compile(
                     "(?<=(Ms|\"id|\"version|\"timestamp)\":)-?\\d+|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|trigger-[0-9a-f-]{36}|hadron_[\\w-]+|\\b\\d+-[0-9a-f]{10}\\b|(?<=lagSeconds\":)[\\d.]+");
 
-    final ObjectNode schemas = Json.object();
+    final List<String> undeclared = new ArrayList<>();
     final List<String> differences = new ArrayList<>();
     final Set<String> visited = new TreeSet<>();
     final JsonNode document;
+    final DeclaredSchemas schemas;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -64,6 +65,7 @@ final class Tour implements AutoCloseable {
         token = node.adminToken();
         client = node.client();
         document = send(new Step(List.of("GET /openapi.json")));
+        schemas = new DeclaredSchemas(document);
         var _ = client.topics().respond("echo", _ -> Event.record("k", "49"));
     }
 
@@ -101,7 +103,7 @@ final class Tour implements AutoCloseable {
         if (!step.isReading()) {
             tickets.put(SHOP, answer.at("/0/ticket").asText());
         }
-        keepShapes(own, answer);
+        validate(own, answer);
         if (!step.marked('$').isEmpty()) {
             compare(step.isReading() ? own : twin, answer);
         } else if (!step.isReading() && !own.equals(twin)) {
@@ -209,7 +211,7 @@ final class Tour implements AutoCloseable {
         return Json.parse(answer.body());
     }
 
-    private void keepShapes(Step step, JsonNode answer) throws IOException {
+    private void validate(Step step, JsonNode answer) throws IOException {
         String method = step.method().toLowerCase(Locale.ROOT);
         var path =
                 document.path("paths")
@@ -224,12 +226,20 @@ final class Tour implements AutoCloseable {
                         .orElseThrow();
         String route = step.method() + " " + path.getKey();
         visited.add(route);
-        Shapes.add(
-                schemas.withObjectProperty(answer.path("error").isObject() ? "error" : route),
-                answer);
-        if (path.getValue().path(method).at("/requestBody/content").has("application/json")) {
-            Shapes.add(schemas.withObjectProperty(route + " body"), Json.parse(step.marked('<')));
+        JsonNode operation = path.getValue().path(method);
+        boolean failed = answer.path("error").isObject();
+        JsonNode response =
+                failed
+                        ? document.at("/components/responses/Failure")
+                        : operation.at("/responses/200");
+        List<String> mistakes = new ArrayList<>(schemas.mistakes(response, answer));
+        if (!failed
+                && operation.at("/requestBody/content").has("application/json")
+                && !step.marked('<').isEmpty()) {
+            mistakes.addAll(
+                    schemas.mistakes(operation.path("requestBody"), Json.parse(step.marked('<'))));
         }
+        mistakes.forEach(mistake -> undeclared.add(step + ": " + mistake));
     }
 
     /** The orders in the audit trail that came by command, or by HTTP. */
@@ -241,22 +251,6 @@ final class Tour implements AutoCloseable {
                 .map(row -> row.path("order").asText() + ": " + row.at("/objects/0").asText())
                 .distinct()
                 .toList();
-    }
-
-    /** Adds a part of {@code rare.txt} to the schemas. */
-    void widen(Step step) throws IOException {
-        JsonNode part = Json.parse(step.marked('<'));
-        List<String> routes =
-                Stream.concat(Stream.of("error"), visited.stream())
-                        .filter(route ->
-                                route.replace("{namespace}/{name}", "S").matches(step.toString()))
-                        .toList();
-        assertThat(routes).as("the routes of %s", step).isNotEmpty();
-        for (String route : routes) {
-            ObjectNode schema =
-                    schemas.withObjectProperty(part.isArray() ? route + " list" : route);
-            Shapes.add(schema.get("items") instanceof ObjectNode row ? row : schema, part);
-        }
     }
 
     @Override
