@@ -3,6 +3,7 @@ import { nodeAnswered, nodeLost, watch } from './connection.js';
 import { queryString } from './query.js';
 
 /**
+ * @import { ErrorDetails, FailureBody } from 'hadron-api'
  * @typedef {import('./query.js').Query} Query
  * @typedef {object} Options
  * @property {Query} [query]
@@ -21,16 +22,16 @@ const READ_TIMEOUT_MS = 60_000;
 export class ApiError extends Error {
   /**
    * @param {number} status the HTTP status; 0 = the node was not reached, -1 = a failure without a status
-   * @param {any} answer the body, with the field `error`
+   * @param {Omit<FailureBody, 'error'> & {error: Partial<ErrorDetails>}} answer the body
+   * @param {string | null} [cause] the header Hadron-Cause
    */
-  constructor(status, answer) {
+  constructor(status, answer, cause) {
     super(answer.error.message);
     this.status = status;
     this.answer = answer;
     this.code = String(answer.error.code ?? '');
-    this.advice = forPeople(String(answer.error.advice ?? ''));
+    this.advice = forPeople(String(answer.error.advice ?? ''), cause);
     this.outcome = String(answer.error.outcome ?? 'DEFINITE');
-    /** @type {any[]} */
     this.problems = answer.error.problems ?? [];
   }
 }
@@ -118,7 +119,7 @@ async function refusal(response, method) {
   const answer = await response.json().catch(() => null);
   if (answer?.error?.message) {
     nodeAnswered();
-    return new ApiError(response.status, answer);
+    return new ApiError(response.status, answer, response.headers.get('Hadron-Cause'));
   }
   // Only a proxy answers in another form.
   if (response.status >= 500) return unreachable(method);
@@ -129,6 +130,7 @@ async function refusal(response, method) {
 /** @param {string} method */
 function unreachable(method) {
   nodeLost();
+  /** @type {Partial<ErrorDetails>} */
   const rest = method === 'GET'
     ? { advice: 'check that it runs, or open the console of another node' }
     : { advice: 'check the result before you repeat the action', outcome: 'UNKNOWN' };

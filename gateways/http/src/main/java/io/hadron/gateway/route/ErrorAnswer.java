@@ -148,7 +148,10 @@ record ErrorAnswer(int status, ErrorDetails details, Map<String, String> headers
 
     /** Returns the body in the given form, with advice for HTTP. */
     FailureBody body(
-            Wording wording, @Nullable Route route, Function<ErrorDetails, FailureBody> form) {
+            Throwable failure,
+            Wording wording,
+            @Nullable Route route,
+            Function<ErrorDetails, FailureBody> form) {
         FailureBody body = form.apply(details);
         ErrorDetails error = body.error();
         List<ProblemRow> problems =
@@ -159,7 +162,7 @@ record ErrorAnswer(int status, ErrorDetails details, Map<String, String> headers
                 new ErrorDetails(
                         error.code(),
                         wording.message(error.message(), route),
-                        wording.advice(error.advice(), route),
+                        wording.advice(failure, error.advice(), route),
                         error.outcome(),
                         problems),
                 body.result(),

@@ -9,6 +9,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -126,9 +127,13 @@ final class Rendering {
             Throwable failure, Function<ErrorDetails, FailureBody> form, Room room)
             throws IOException {
         ErrorAnswer error = ErrorAnswer.of(failure);
-        FailureBody body = error.body(wording, route, form);
+        FailureBody body = error.body(failure, wording, route, form);
         HttpAnswer<?> answer = json(body, room).status(error.status());
         error.headers().forEach(answer::header);
+        FailureCause why = HttpAdvice.causeOf(failure);
+        if (why != FailureCause.NONE) {
+            answer.header("Hadron-Cause", why.name());
+        }
         if (body.isPartial()) {
             // A part has taken effect, so no library may repeat the request by itself.
             answer.headers().removeIf(header -> header.getKey().equals("Retry-After"));

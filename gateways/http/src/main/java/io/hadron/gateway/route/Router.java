@@ -168,7 +168,11 @@ public final class Router {
                                 System::nanoTime,
                                 failure ->
                                         ErrorAnswer.of(failure)
-                                                .body(wording, request.route(), FailureBody::of));
+                                                .body(
+                                                        failure,
+                                                        wording,
+                                                        request.route(),
+                                                        FailureBody::of));
             }
         }
     }
