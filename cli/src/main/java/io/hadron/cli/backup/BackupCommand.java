@@ -1,17 +1,18 @@
 package io.hadron.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.core.survival.DurableState;
 import io.hadron.core.survival.Fate;
 import io.hadron.core.survival.Hazard;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
+import io.hadron.operations.backup.format.BackupPoint;
 import io.hadron.operations.backup.inspect.Inspection;
 import io.hadron.operations.backup.inspect.PointChoice;
+import io.hadron.operations.backup.inspect.VerifyResult;
 import io.hadron.operations.backup.store.BackupStore;
 import java.time.Instant;
 import java.util.stream.Collectors;
@@ -31,13 +32,13 @@ import picocli.CommandLine.Option;
             RestoreCommand.class
         })
 public final class BackupCommand {
-    static final Table POINTS =
-            new Table(
-                    Column.text("POINT", "point"),
-                    Column.text("TIME", "time"),
-                    Column.flag("FULL", "full"),
-                    Column.bytes("SIZE", "bytes"),
-                    Column.number("STREAMS", "streams"));
+    static final Table<BackupPoint> POINTS =
+            new Table<>(
+                    Column.text("POINT", BackupPoint::point),
+                    Column.text("TIME", BackupPoint::time),
+                    Column.flag("FULL", BackupPoint::full),
+                    Column.bytes("SIZE", BackupPoint::bytes),
+                    Column.number("STREAMS", BackupPoint::streams));
 
     private BackupCommand() {}
 
@@ -71,19 +72,19 @@ public final class BackupCommand {
         protected int run(Session session) {
             Instant time = PointChoice.time(session, at);
             try (BackupStore store = destination.open(session)) {
-                Report<ObjectNode> report = Inspection.verify(store, time, session::say);
+                Report<VerifyResult> report = Inspection.verify(store, time, session::say);
                 session.output().object(report.json(), Verify::text);
                 return session.finish(report);
             }
         }
 
-        private static String text(ObjectNode node) {
-            long points = node.path("points").asLong();
+        private static String text(VerifyResult result) {
+            long points = result.points();
             return "Checked "
                     + Figures.count(points)
                     + (points == 1 ? " point, " : " points, ")
-                    + Figures.size(node.path("bytes").asLong())
-                    + (node.path("ok").asBoolean() ? ": all files are intact.\n" : ".\n");
+                    + Figures.size(result.bytes())
+                    + (result.ok() ? ": all files are intact.\n" : ".\n");
         }
     }
 

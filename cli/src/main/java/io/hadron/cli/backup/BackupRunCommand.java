@@ -1,15 +1,14 @@
 package io.hadron.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.BackupPoint;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.run.BackupPlan;
 import io.hadron.operations.backup.run.BackupRun;
@@ -100,7 +99,7 @@ final class BackupRunCommand extends CliCommand {
                 if (point.full()) {
                     BackupCommand.sayLocalState(session);
                 }
-                session.output().object(point.json(), row -> text(row) + "\n");
+                session.output().object(point.row(), row -> text(row) + "\n");
                 session.output().flush();
                 lacked.addAll(point.coverage().lackedNamespaces());
                 metrics.accept(point);
@@ -117,7 +116,7 @@ final class BackupRunCommand extends CliCommand {
     private void repeat(
             Session session, BackupPlan plan, Duration interval, Consumer<Manifest> metrics) {
         try (StopSignal _ = new StopSignal();
-                RowStream rows = session.output().stream(BackupRunCommand::text);
+                RowPrinter<BackupPoint> rows = session.output().printer(BackupRunCommand::text);
                 BackupRun run = open(session, plan)) {
             run.every(
                     interval,
@@ -125,7 +124,7 @@ final class BackupRunCommand extends CliCommand {
                         if (point.full()) {
                             BackupCommand.sayLocalState(session);
                         }
-                        rows.write(point.json());
+                        rows.write(point.row());
                         rows.flush();
                         metrics.accept(point);
                     },
@@ -152,16 +151,16 @@ final class BackupRunCommand extends CliCommand {
         }
     }
 
-    private static String text(ObjectNode row) {
-        long streams = row.path("streams").asLong();
-        long open = row.path("instances").asLong();
-        List<String> missing = Json.texts(row.path("missing"));
+    private static String text(BackupPoint row) {
+        long streams = row.streams();
+        long open = row.instances();
+        List<String> missing = row.missing();
         return "Saved point "
-                + row.path("point").asLong()
+                + row.point()
                 + " of "
-                + row.path("time").asText()
-                + (row.path("full").asBoolean() ? ": full, " : ": increment, ")
-                + Figures.size(row.path("bytes").asLong())
+                + row.time()
+                + (row.full() ? ": full, " : ": increment, ")
+                + Figures.size(row.bytes())
                 + ", "
                 + Figures.count(streams)
                 + (streams == 1 ? " stream" : " streams")

@@ -1,15 +1,14 @@
 package io.hadron.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.inspect.PointChoice;
 import io.hadron.operations.backup.restore.GivingUp;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
+import io.hadron.operations.backup.restore.RestoreResult;
 import io.hadron.operations.backup.store.BackupStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,9 +97,9 @@ final class RestoreCommand extends CliCommand {
                 session.output()
                         .object(
                                 GivingUp.run(session, store, options),
-                                node -> lines(node, "deleted", " deleted"));
+                                result -> lines(result.deleted(), " deleted"));
             } else {
-                ObjectNode report = Restore.run(session, store, options);
+                RestoreResult report = Restore.run(session, store, options);
                 if (streams.isEmpty()) {
                     BackupCommand.sayLocalState(session);
                 }
@@ -110,18 +109,18 @@ final class RestoreCommand extends CliCommand {
         return ExitCode.OK;
     }
 
-    private static String text(ObjectNode node) {
-        return lines(node, "objects", " restored")
-                + lines(node, "revived", " revived")
+    private static String text(RestoreResult result) {
+        return lines(result.objects(), " restored")
+                + lines(result.revived(), " revived")
                 + "Restored point "
-                + node.path("point").asText()
+                + result.restored().point()
                 + " of "
-                + node.path("time").asText()
+                + result.restored().time()
                 + ".\n";
     }
 
-    private static String lines(ObjectNode node, String field, String outcome) {
-        return Json.texts(node.path(field)).stream()
+    private static String lines(List<String> objects, String outcome) {
+        return objects.stream()
                 .map(object -> object + outcome + "\n")
                 .collect(Collectors.joining());
     }

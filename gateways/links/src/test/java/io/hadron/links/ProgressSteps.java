@@ -2,8 +2,8 @@ package io.hadron.links;
 
 import static org.awaitility.Awaitility.await;
 
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
-import io.hadron.client.internal.progress.ProgressCalls;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
@@ -27,7 +27,11 @@ final class ProgressSteps {
         return await().atMost(Site.PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .until(
-                        () -> ProgressCalls.of(site.admin()).prepare(List.of(stream)).get(),
+                        () ->
+                                ClientTools.of(site.admin())
+                                        .progress()
+                                        .prepare(List.of(stream))
+                                        .get(),
                         reading -> reading.problems().isEmpty())
                 .rows();
     }
@@ -74,7 +78,7 @@ final class ProgressSteps {
                             to,
                             store,
                             new RestoreOptions(null, List.of("default/" + stream), null, 1, false))
-                    .path("warnings")
+                    .warnings()
                     .toString();
         }
     }

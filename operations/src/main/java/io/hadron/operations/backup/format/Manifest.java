@@ -1,7 +1,5 @@
 package io.hadron.operations.backup.format;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.operations.Json;
 import java.time.Instant;
 import java.util.List;
 
@@ -54,14 +52,17 @@ public record Manifest(
     }
 
     /** Returns the row that {@code run} and {@code list} print. */
-    public ObjectNode json() {
-        return coverage.addTo(
-                Json.object()
-                        .put("point", point())
-                        .put("time", time.toString())
-                        .put("full", full())
-                        .put("bytes", bytes())
-                        .put("streams", streams)
-                        .put("format", coverage.format()));
+    public BackupPoint row() {
+        return new BackupPoint(
+                point(),
+                time,
+                full(),
+                bytes(),
+                streams,
+                coverage.format(),
+                coverage.featureLevel(),
+                coverage.instances(),
+                coverage.heldMs(),
+                coverage.missing());
     }
 }

@@ -1,10 +1,9 @@
 package io.hadron.operations.backup.inspect;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
+import io.hadron.operations.backup.format.BackupPoint;
 import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
@@ -15,7 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -36,17 +35,17 @@ public final class Inspection {
     }
 
     /** Lists the points, oldest first. Reads no pack, but reports a missing or cut one. */
-    public static Report<List<ObjectNode>> list(BackupStore store, Consumer<String> say) {
+    public static Report<List<BackupPoint>> list(BackupStore store, Consumer<String> say) {
         try (var _ = new StatusLines(say, "Reading the manifests")) {
             Inspection all = ofAll(Catalog.read(store)).withoutDeleted(say);
-            return all.report(all.manifests().map(Manifest::json).toList());
+            return all.report(all.manifests().map(Manifest::row).toList());
         }
     }
 
     /**
      * Checks every byte of all points, or of the point at a time and the points that it rests on.
      */
-    public static Report<ObjectNode> verify(
+    public static Report<VerifyResult> verify(
             BackupStore store, @Nullable Instant at, Consumer<String> say) {
         try (StatusLines status = new StatusLines(say, "Reading the manifests")) {
             Catalog catalog = Catalog.read(store);
@@ -61,14 +60,13 @@ public final class Inspection {
             LongConsumer read = status.step("Verifying", chosen.bytes());
             chosen.checks.forEach(check -> check.readPacks(read));
             chosen = at == null ? chosen.withoutDeleted(say) : chosen;
-            List<ObjectNode> problems = chosen.problems();
-            ObjectNode json =
-                    Json.object()
-                            .put("ok", problems.isEmpty())
-                            .put("points", chosen.manifests().count())
-                            .put("bytes", chosen.bytes());
-            json.putArray("problems").addAll(problems);
-            return chosen.report(json);
+            List<VerifyResult.Damage> problems = chosen.problems();
+            return chosen.report(
+                    new VerifyResult(
+                            problems.isEmpty(),
+                            chosen.manifests().count(),
+                            chosen.bytes(),
+                            problems));
         }
     }
 
@@ -112,41 +110,28 @@ public final class Inspection {
         return checks.stream().flatMap(check -> check.manifests().stream());
     }
 
-    private List<ObjectNode> problems() {
-        List<ObjectNode> problems = new ArrayList<>();
+    private List<VerifyResult.Damage> problems() {
+        List<VerifyResult.Damage> problems = new ArrayList<>();
         for (ChainCheck check : checks) {
             for (BadFile file : check.badFiles()) {
                 Chain affected = check.affected(file);
-                problems.add(
-                        json(file)
-                                .put("firstPoint", affected.first())
-                                .put("lastPoint", affected.last()));
+                problems.add(VerifyResult.Damage.of(file, affected.first(), affected.last()));
             }
         }
-        catalog.foreign()
-                .forEach(file ->
-                        problems.add(json(file).putNull("firstPoint").putNull("lastPoint")));
+        catalog.foreign().forEach(file -> problems.add(VerifyResult.Damage.of(file, null, null)));
         return problems;
     }
 
-    private static ObjectNode json(BadFile file) {
-        return Json.object()
-                .put("file", file.file())
-                .put("reason", file.reason().name().toLowerCase(Locale.ROOT))
-                .put("problem", file.getMessage());
-    }
-
-    private static String line(ObjectNode problem) {
-        long first = problem.path("firstPoint").asLong();
-        long last = problem.path("lastPoint").asLong();
+    private static String line(VerifyResult.Damage problem) {
+        long first = Objects.requireNonNullElse(problem.firstPoint(), 0L);
+        long last = Objects.requireNonNullElse(problem.lastPoint(), 0L);
         String points =
                 last - first > 5
                         ? first + " to " + last
                         : LongStream.rangeClosed(first, last)
                                 .mapToObj(Long::toString)
                                 .collect(Collectors.joining(", "));
-        return problem.path("problem").asText()
-                + (first == 0 ? "." : ". Affected points: " + points + ".");
+        return problem.problem() + (first == 0 ? "." : ". Affected points: " + points + ".");
     }
 
     private <T> Report<T> report(T json) {

@@ -1,10 +1,8 @@
 package io.hadron.operations.backup.restore;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.Catalog;
@@ -26,7 +24,7 @@ public final class GivingUp {
 
     private GivingUp() {}
 
-    public static ObjectNode run(Call call, BackupStore store, RestoreOptions options) {
+    public static GiveUpResult run(Call call, BackupStore store, RestoreOptions options) {
         try (var _ = new StatusLines(call::say, "Giving up the restore")) {
             ChainCheck chain = PointChoice.choose(Catalog.read(store), options.at(), call::say);
             BadFile bad = chain.badManifest(chain.chain().last());
@@ -40,10 +38,8 @@ public final class GivingUp {
             staged.stream()
                     .gather(Gatherers.windowFixed(MAX_OBJECTS))
                     .forEachOrdered(some -> call.admin().delete(some, true));
-            ObjectNode json =
-                    Json.object().put("point", point.point()).put("time", point.time().toString());
-            staged.stream().map(String::valueOf).forEach(json.putArray("deleted")::add);
-            return json;
+            return new GiveUpResult(
+                    point.point(), point.time(), staged.stream().map(String::valueOf).toList());
         }
     }
 

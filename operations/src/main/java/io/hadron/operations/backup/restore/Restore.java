@@ -1,9 +1,7 @@
 package io.hadron.operations.backup.restore;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.internal.admin.PromoteCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.Owned;
@@ -65,7 +63,7 @@ public final class Restore {
     }
 
     /** Restores a point, or finishes its restore. */
-    public static ObjectNode run(Call call, BackupStore store, RestoreOptions options) {
+    public static RestoreResult run(Call call, BackupStore store, RestoreOptions options) {
         try (StatusLines status = new StatusLines(call::say, "Reading the manifests")) {
             Catalog catalog = Catalog.read(store);
             List<Manifest> chain = PointChoice.intact(catalog, options.at(), call::say);
@@ -77,7 +75,7 @@ public final class Restore {
         }
     }
 
-    private ObjectNode run(Catalog catalog, List<Manifest> chain) {
+    private RestoreResult run(Catalog catalog, List<Manifest> chain) {
         status.step("Checking the cluster");
         Admission.checkCaller(call);
         Admission.checkLevel(call, point, this::warn);
@@ -154,7 +152,7 @@ public final class Restore {
             warn(
                     "the restore brings roles, but no users and tokens. Create them with hadron user create and hadron token create");
         }
-        return json(drafts, records.bytes());
+        return result(drafts, records.bytes());
     }
 
     private AttachmentReader checkAttachments(Catalog catalog, List<Draft> drafts) {
@@ -267,7 +265,7 @@ public final class Restore {
                         }))
                 .map(Mirror::id)
                 .gather(Gatherers.windowFixed(MetadataCommand.MAX_BATCH))
-                .forEachOrdered(PromoteCalls.of(call.admin())::promote);
+                .forEachOrdered(ClientTools.of(call.admin()).promotions()::promote);
     }
 
     /** An object without state only lacks its branch, unless somebody has changed it meanwhile. */
@@ -380,19 +378,13 @@ public final class Restore {
         }
     }
 
-    private ObjectNode json(List<Draft> drafts, long bytes) {
-        ObjectNode json =
-                point.manifest()
-                        .json()
-                        .put("bytes", bytes)
-                        .put(
-                                "streams",
-                                drafts.stream().filter(draft -> draft.is("Stream")).count());
-        ArrayNode objects = json.putArray("objects");
-        drafts.forEach(draft -> objects.add(draft.ref().toString()));
-        json.put("instances", pipelines.of(drafts).stream().mapToLong(SavedPipelines::open).sum());
-        access.revived().forEach(json.putArray("revived")::add);
-        warnings.forEach(json.putArray("warnings")::add);
-        return json;
+    private RestoreResult result(List<Draft> drafts, long bytes) {
+        long streams = drafts.stream().filter(draft -> draft.is("Stream")).count();
+        long instances = pipelines.of(drafts).stream().mapToLong(SavedPipelines::open).sum();
+        return new RestoreResult(
+                point.manifest().row().withFigures(bytes, streams, instances),
+                drafts.stream().map(draft -> draft.ref().toString()).toList(),
+                List.copyOf(access.revived()),
+                List.copyOf(warnings));
     }
 }

@@ -9,6 +9,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.backup.inspect.Inspection;
+import io.hadron.operations.backup.inspect.VerifyResult;
 import io.hadron.operations.backup.store.BackupStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,18 +23,18 @@ import org.junit.jupiter.api.Test;
 class DamagedBackupTest {
     private final MemoryStore store = Points.sample("a").store;
 
-    private static Report<ObjectNode> verify(BackupStore store) {
+    private static Report<VerifyResult> verify(BackupStore store) {
         return Inspection.verify(store, null, _ -> {});
     }
 
     private void assertNamed(String file, FailureKind kind, Consumer<MemoryStore> damage) {
         MemoryStore copy = MemoryStore.copyOf(store);
         damage.accept(copy);
-        Report<ObjectNode> report = verify(copy);
+        Report<VerifyResult> report = verify(copy);
         long point = Objects.requireNonNull(FileName.parse(file)).point();
-        assertThat(report.json().findValuesAsText("file")).containsExactly(file);
-        assertThat(report.json().findValue("firstPoint").asLong()).isEqualTo(point);
-        assertThat(report.json().findValue("lastPoint").asLong()).isEqualTo(point <= 3 ? 3 : 5);
+        assertThat(report.json().problems()).map(VerifyResult.Damage::file).containsExactly(file);
+        assertThat(report.json().problems().getFirst().firstPoint()).isEqualTo(point);
+        assertThat(report.json().problems().getFirst().lastPoint()).isEqualTo(point <= 3 ? 3 : 5);
         assertThat(report.shortfall()).isEqualTo(kind);
     }
 
@@ -176,14 +177,14 @@ class DamagedBackupTest {
             } catch (OperationFailure e) {
                 assertThat(e).hasMessage("killed");
             }
-            Report<ObjectNode> killed = verify(points.store);
+            Report<VerifyResult> killed = verify(points.store);
             assertThat(killed.shortfall()).isNull();
 
             points.store.changesLeft.set(Integer.MAX_VALUE);
             Catalog.read(points.store).removeLeftovers();
             assertThat(verify(points.store)).isEqualTo(Report.of(killed.json()));
             assertThat(points.store.list().stream().mapToLong(BackupStore.Entry::size).sum())
-                    .isEqualTo(killed.json().path("bytes").asLong());
+                    .isEqualTo(killed.json().bytes());
         }
     }
 
@@ -208,9 +209,9 @@ class DamagedBackupTest {
                     store.files.headMap(FileName.folder(4)).clear();
                     return false;
                 };
-        Report<ObjectNode> report = verify(store);
+        Report<VerifyResult> report = verify(store);
         assertThat(report.shortfall()).isNull();
-        assertThat(report.json().path("points").asInt()).isEqualTo(2);
+        assertThat(report.json().points()).isEqualTo(2);
 
         store.isUnreadable =
                 _ -> {
@@ -238,6 +239,6 @@ class DamagedBackupTest {
                             return List.of(Points.range(0, 6));
                         }))
                 .hasMessageContaining(".open is missing");
-        assertThat(verify(points.store).json().path("points").asInt()).isEqualTo(5);
+        assertThat(verify(points.store).json().points()).isEqualTo(5);
     }
 }

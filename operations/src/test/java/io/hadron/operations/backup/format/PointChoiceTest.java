@@ -27,7 +27,7 @@ class PointChoiceTest {
     @Test
     void theListedTimeSelectsItsPoint() {
         assertThat(Inspection.list(store, said::add).json())
-                .extracting(row -> choose(Instant.parse(row.path("time").asText())))
+                .extracting(row -> choose(row.time()))
                 .containsExactly(1L, 2L, 3L, 4L, 5L);
         assertThat(choose(null)).isEqualTo(5);
         assertThat(choose(Points.time(4).minusMillis(1))).isEqualTo(3);

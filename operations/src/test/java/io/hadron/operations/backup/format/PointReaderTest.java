@@ -3,7 +3,6 @@ package io.hadron.operations.backup.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.backup.inspect.Inspection;
 import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.proto.batch.BatchView;
@@ -132,9 +131,8 @@ class PointReaderTest {
             });
         }
         points.store.reads.set(0);
-        List<ObjectNode> rows = Inspection.list(points.store, _ -> {}).json();
-        assertThat(rows.getLast().path("bytes").asLong())
-                .isLessThan(rows.get(1).path("bytes").asLong() + 50);
+        List<BackupPoint> rows = Inspection.list(points.store, _ -> {}).json();
+        assertThat(rows.getLast().bytes()).isLessThan(rows.get(1).bytes() + 50);
         assertThat(points.store.reads.getAndSet(0)).isEqualTo(30);
 
         Points.reader(points.store, 30).read(_ -> 0, (_, _) -> {}, _ -> {});

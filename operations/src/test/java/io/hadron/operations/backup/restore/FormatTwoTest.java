@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
@@ -13,7 +12,6 @@ import io.hadron.client.StageTask;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.operations.Json;
 import io.hadron.operations.backup.format.MemoryStore;
 import io.hadron.operations.backup.inspect.Inspection;
 import io.hadron.operations.backup.store.DirectoryStore;
@@ -84,10 +82,10 @@ class FormatTwoTest {
     @Test
     void everyVersionRestoresFormatTwo() throws Exception {
         hadron.advance(Duration.ofDays(400));
-        ObjectNode report = Restore.run(call, store, ALL);
+        RestoreResult report = Restore.run(call, store, ALL);
 
         assertOrdersGoOn();
-        assertThat(Json.texts(report.path("revived"))).containsExactly("User/clerk", "Token/till");
+        assertThat(report.revived()).containsExactly("User/clerk", "Token/till");
         admin.access().login("clerk", "a long enough password");
         List.of("first", "second", "new")
                 .forEach(id -> hadron.publish("shop/table", Event.record("k", id).id(id)));

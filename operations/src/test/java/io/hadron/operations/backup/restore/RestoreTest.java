@@ -17,7 +17,6 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.backup.format.Catalog;
@@ -341,7 +340,7 @@ class RestoreTest {
 
     @Test
     void aStreamBringsItsGroupsAndDeadLettersUnlessItIsRenamed() {
-        assertThat(Json.texts(Restore.run(call, store, only(ORDERS)).path("objects")))
+        assertThat(Restore.run(call, store, only(ORDERS)).objects())
                 .containsExactlyInAnyOrder(
                         "Namespace/shop",
                         "Stream/shop/orders",
@@ -353,13 +352,12 @@ class RestoreTest {
         Instant first = Catalog.read(store).manifest(new Chain(1, 2), 1).time();
         Instant at = PointChoice.time(call, first.atZone(call.zone()).toLocalDateTime().toString());
         assertThat(
-                        Json.texts(
-                                Restore.run(
-                                                call,
-                                                store,
-                                                new RestoreOptions(
-                                                        at, List.of(ORDERS), "shop/old", 1, false))
-                                        .path("objects")))
+                        Restore.run(
+                                        call,
+                                        store,
+                                        new RestoreOptions(
+                                                at, List.of(ORDERS), "shop/old", 1, false))
+                                .objects())
                 .containsExactly("Stream/shop/old");
         assertThat(records("shop/old")).containsExactly("0/2 a", "0/3 b", "0/4 c", "0/6 d");
         assertThat(admin.group("shop/billing").lag()).isEqualTo(4);

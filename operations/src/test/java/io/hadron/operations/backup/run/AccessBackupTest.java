@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
-import io.hadron.operations.Json;
 import io.hadron.operations.backup.restore.RestoreOptions;
+import io.hadron.operations.backup.restore.RestoreResult;
 import io.hadron.testkit.LocalHadron;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +32,10 @@ class AccessBackupTest extends TwoSites {
         source.plan = WITH_ACCESS;
         assertThat(source.point().coverage().missing()).isEmpty();
 
-        ObjectNode report = restore(ALL);
+        RestoreResult report = restore(ALL);
 
-        assertThat(Json.texts(report.path("revived"))).containsExactly("User/clerk", "Token/shop");
-        assertThat(report.path("warnings").toString())
+        assertThat(report.revived()).containsExactly("User/clerk", "Token/shop");
+        assertThat(report.warnings().toString())
                 .contains(
                         "Token/admin is not revived",
                         "Token/test-1 is not revived",
@@ -50,7 +49,7 @@ class AccessBackupTest extends TwoSites {
 
         fresh.admin().access().revokeToken("shop");
         fresh.admin().delete(List.of(source.ref()), true);
-        assertThat(restore(access(ORDERS.streams(), true)).path("warnings").toString())
+        assertThat(restore(access(ORDERS.streams(), true)).warnings().toString())
                 .contains("Token/shop is not revived: this cluster has revoked it");
     }
 

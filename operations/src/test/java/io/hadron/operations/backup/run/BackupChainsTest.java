@@ -69,8 +69,7 @@ class BackupChainsTest {
             } catch (OperationFailure e) {
                 assertThat(e).hasMessage("killed");
             }
-            assertThat(Inspection.verify(rig.store, null, rig::say).json().path("ok").asBoolean())
-                    .isTrue();
+            assertThat(Inspection.verify(rig.store, null, rig::say).json().ok()).isTrue();
             assertThat(rig.keys(rig.point())).containsExactly("a");
             Chain only = Catalog.read(rig.store).chains().getLast();
             assertThat(rig.store.files).hasSize(2 * (int) (only.last() - only.first() + 1));
@@ -193,8 +192,7 @@ class BackupChainsTest {
                 rig.clockAhead = Duration.ofHours(2);
             }
             assertThat(Catalog.read(bucket).chains()).containsExactly(new Chain(2, 3));
-            assertThat(Inspection.verify(bucket, null, rig::say).json().path("ok").asBoolean())
-                    .isTrue();
+            assertThat(Inspection.verify(bucket, null, rig::say).json().ok()).isTrue();
             rig.admin().delete(List.of(rig.ref()), true);
             Restore.run(
                     rig, bucket, new RestoreOptions(null, rig.plan.streams(), null, null, false));

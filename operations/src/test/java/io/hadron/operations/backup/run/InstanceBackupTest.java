@@ -3,16 +3,15 @@ package io.hadron.operations.backup.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
-import io.hadron.operations.Json;
 import io.hadron.operations.backup.format.Coverage;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.operations.backup.inspect.StatusLines;
 import io.hadron.operations.backup.restore.RestoreOptions;
+import io.hadron.operations.backup.restore.RestoreResult;
 import io.hadron.testkit.LocalHadron;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -136,7 +135,7 @@ class InstanceBackupTest extends TwoSites {
             writer.commit(
                     found.time(), found.contents(), found.attempt().coverage(found.contents()));
         }
-        assertThat(restore(ALL).path("instances").asLong()).isEqualTo(1);
+        assertThat(restore(ALL).restored().instances()).isEqualTo(1);
         awaitWaiting(fresh, 1);
     }
 
@@ -167,8 +166,7 @@ class InstanceBackupTest extends TwoSites {
         old.admin().delete(List.of(ref("Stream", "payments")), true);
         source.point();
 
-        assertThat(Json.texts(restore(ALL).path("objects")))
-                .doesNotContain("Stream/default/payments");
+        assertThat(restore(ALL).objects()).doesNotContain("Stream/default/payments");
         awaitWaiting(fresh, 2);
     }
 
@@ -176,10 +174,10 @@ class InstanceBackupTest extends TwoSites {
     void aRenamedStreamHasNoInstances() throws Exception {
         chargeTwoOrders();
         source.point();
-        ObjectNode report =
+        RestoreResult report =
                 restore(new RestoreOptions(null, ORDERS.streams(), "default/copy", null, false));
-        assertThat(Json.texts(report.path("objects"))).containsExactly("Stream/default/copy");
-        assertThat(report.path("instances").asLong(-1)).isZero();
+        assertThat(report.objects()).containsExactly("Stream/default/copy");
+        assertThat(report.restored().instances()).isZero();
     }
 
     @Test

@@ -8,8 +8,7 @@ import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectInfo;
-import io.hadron.client.internal.admin.PromoteCalls;
-import io.hadron.operations.Json;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.work.Documents;
 import io.hadron.testkit.LocalHadron;
@@ -47,7 +46,7 @@ class SavedMeansRestorableTest extends TwoSites {
                         .toList();
         RestoreOptions wide = new RestoreOptions(null, List.of("shop/wide"), null, null, false);
         fresh.admin().delete(both, true);
-        assertThat(Json.texts(restore(wide).path("objects")))
+        assertThat(restore(wide).objects())
                 .containsExactly("Stream/shop/wide", "Connector/shop/inbox");
 
         fresh.admin().delete(both, true);
@@ -63,7 +62,8 @@ class SavedMeansRestorableTest extends TwoSites {
                 ---
                 {kind: Pipeline, metadata: {name: p}, spec: {input: table, triggers: [a], stages: [{name: w, await: {types: [b], timeout: 1d}}]}}
                 """);
-        PromoteCalls.of(source.admin())
+        ClientTools.of(source.admin())
+                .promotions()
                 .promote(List.of(old.admin().describe(ref("Stream", "table")).object().id()));
         old.publish("table", Event.ofType("a", "v").key("k"));
         awaitWaiting(old, 1);
@@ -89,7 +89,7 @@ class SavedMeansRestorableTest extends TwoSites {
         old.applyYaml(issuer);
         fresh.applyYaml(issuer.replace("saved", "rescue"));
         source.point();
-        assertThat(restore(ALL).path("warnings").toString())
+        assertThat(restore(ALL).warnings().toString())
                 .contains("Issuer/saved is left out, since Issuer/rescue");
     }
 
@@ -139,7 +139,7 @@ class SavedMeansRestorableTest extends TwoSites {
                 .contains("Stream/default/other", "Connector/default/inbox")
                 .doesNotContain("hook", "orders");
 
-        assertThat(Json.texts(restore(ORDERS).path("objects")))
+        assertThat(restore(ORDERS).objects())
                 .containsExactly(
                         "Stream/default/orders", "Account/default/crm", "Connector/default/hook");
         assertThat(fresh.admin().group(sinkGroup(fresh)))

@@ -3,12 +3,12 @@ package io.hadron.operations.backup.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
+import io.hadron.operations.backup.restore.RestoreResult;
 import io.hadron.testkit.LocalHadron;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ abstract class TwoSites {
         source.plan = new BackupPlan(ORDERS.streams(), BackupPlan.FULL_EVERY, null);
     }
 
-    final ObjectNode restore(RestoreOptions options) {
+    final RestoreResult restore(RestoreOptions options) {
         return Restore.run(target, source.store, options);
     }
 
