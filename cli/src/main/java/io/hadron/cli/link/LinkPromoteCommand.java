@@ -1,15 +1,14 @@
 package io.hadron.cli.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
 import io.hadron.operations.link.Promotion;
+import io.hadron.operations.link.PromotionResult;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -23,32 +22,31 @@ import picocli.CommandLine.Parameters;
             "Stop the producers, consumers and workers at the source first."
         })
 final class LinkPromoteCommand extends CliCommand {
-    private static final Table PARTITIONS =
-            new Table(
-                    Column.text("STREAM", "stream"),
-                    Column.number("PARTITION", "partition"),
-                    Column.text("STATE", "state"),
-                    Column.text("MAY BE LOST", "loss"),
-                    Column.number("LOST EARLIER", "lostOffsets"),
-                    Column.text("PROBLEM", "problem"));
-    private static final Table GROUPS =
-            new Table(
-                    Column.text("GROUP", "group"),
-                    Column.text("STREAM", "stream"),
-                    new Column(
+    private static final Table<PromotionResult.Partition> PARTITIONS =
+            new Table<>(
+                    Column.text("STREAM", row -> row.mirror().stream()),
+                    Column.number("PARTITION", row -> row.mirror().partition()),
+                    Column.text("STATE", row -> row.mirror().state()),
+                    Column.text("MAY BE LOST", PromotionResult.Partition::loss),
+                    Column.number("LOST EARLIER", row -> row.mirror().lostOffsets()),
+                    Column.text("PROBLEM", row -> row.mirror().problem()));
+    private static final Table<PromotionResult.Group> GROUPS =
+            new Table<>(
+                    Column.text("GROUP", PromotionResult.Group::group),
+                    Column.text("STREAM", PromotionResult.Group::stream),
+                    new Column<>(
                             "MAY REPEAT",
                             row ->
-                                    row.hasNonNull("mayRepeat")
-                                            ? "up to "
-                                                    + Figures.count(row.path("mayRepeat").asLong())
+                                    row.mayRepeat() != null
+                                            ? "up to " + Figures.count(row.mayRepeat())
                                             : "all after the last copied progress",
                             false));
 
-    private static final Table PIPELINES =
-            new Table(
-                    Column.text("PIPELINE", "pipeline"),
-                    Column.text("STREAM", "stream"),
-                    Column.text("MAY REPEAT", "mayRepeat"));
+    private static final Table<PromotionResult.Pipeline> PIPELINES =
+            new Table<>(
+                    Column.text("PIPELINE", PromotionResult.Pipeline::pipeline),
+                    Column.text("STREAM", PromotionResult.Pipeline::stream),
+                    Column.text("MAY REPEAT", PromotionResult.Pipeline::mayRepeat));
 
     @Parameters(index = "0", paramLabel = "LINK", description = "Name of the link.")
     private String link = "";
@@ -78,61 +76,56 @@ final class LinkPromoteCommand extends CliCommand {
         var order =
                 new Promotion.Order(
                         link, streams.stream().map(session::stream).toList(), acceptLoss, dryRun);
-        Report<ObjectNode> report = Promotion.run(session, order, plan -> confirm(session, plan));
+        Report<PromotionResult> report =
+                Promotion.run(session, order, plan -> confirm(session, plan));
         session.output().object(report.json(), result -> losses(result) + summary(result));
         session.output().flush();
         return session.finish(report);
     }
 
-    private void confirm(Session session, ObjectNode plan) {
+    private void confirm(Session session, PromotionResult plan) {
         if (!yes) {
             session.say(losses(plan).stripTrailing());
         }
         Confirmation.require(session, yes, "Promote the mirrors with these losses?");
     }
 
-    private static String losses(JsonNode result) {
-        List<JsonNode> partitions =
-                result.path("partitions")
-                        .valueStream()
+    private static String losses(PromotionResult result) {
+        var partitions =
+                result.partitions().stream()
                         .filter(row ->
-                                row.hasNonNull("loss")
-                                        || row.hasNonNull("problem")
-                                        || row.path("lostOffsets").asLong() > 0)
+                                row.loss() != null
+                                        || row.mirror().problem() != null
+                                        || row.mirror().lostOffsets() > 0)
                         .toList();
-        List<JsonNode> groups = stale(result.path("groups"));
-        List<JsonNode> pipelines = stale(result.path("pipelines"));
+        var groups = result.groups().stream().filter(row -> !row.fresh()).toList();
+        var pipelines = result.pipelines().stream().filter(row -> !row.fresh()).toList();
         return (partitions.isEmpty() ? "" : PARTITIONS.render(partitions) + "\n")
                 + (groups.isEmpty() ? "" : GROUPS.render(groups) + "\n")
                 + (pipelines.isEmpty() ? "" : PIPELINES.render(pipelines) + "\n")
-                + (result.path("mayLose").asBoolean()
+                + (Boolean.TRUE.equals(result.mayLose())
                         ? "Partitions lag independently: half a transaction may stay, or an ack without its results.\n"
                         : "");
     }
 
-    private static List<JsonNode> stale(JsonNode rows) {
-        return rows.valueStream().filter(row -> !row.path("fresh").asBoolean()).toList();
-    }
-
-    private static String also(JsonNode result, String kind) {
-        int count = result.path(kind + "s").size();
+    private static String also(int count, String kind) {
         return count == 0 ? "" : ", " + count + " " + kind + (count == 1 ? "" : "s");
     }
 
-    private static String summary(JsonNode result) {
-        int count = result.path("streams").size();
+    private static String summary(PromotionResult result) {
+        int count = result.streams().size();
         if (count == 0) {
             return "";
         }
-        return (result.path("promoted").asBoolean() ? "Promoted " : "Checked ")
+        return (result.promoted() ? "Promoted " : "Checked ")
                 + count
                 + (count == 1 ? " mirror" : " mirrors")
-                + also(result, "pipeline")
-                + also(result, "schedule")
-                + also(result, "connector")
-                + (result.path("mayLose").asBoolean()
+                + also(result.pipelines().size(), "pipeline")
+                + also(result.schedules().size(), "schedule")
+                + also(result.connectors().size(), "connector")
+                + (Boolean.TRUE.equals(result.mayLose())
                         ? ".\n"
-                        : result.path("warnings").isEmpty()
+                        : result.warnings().isEmpty()
                                 ? ": records and progress are up to date.\n"
                                 : ": no record lags, but see the warnings.\n");
     }

@@ -18,6 +18,7 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.ProgressCalls;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.operations.finding.Finding;
@@ -68,7 +69,7 @@ class FollowingGroupsTest {
         List<ProgressRow> old = rows(east, "bills");
         refused(
                 ErrorCode.IMPORT_REFUSED,
-                () -> ProgressCalls.of(west.admin()).install("bills", old));
+                () -> ClientTools.of(west.admin()).progress().install("bills", old));
 
         try (Consumer source = join(east, "bills")) {
             source.poll(Site.PATIENCE).ackAndWait();
@@ -79,7 +80,7 @@ class FollowingGroupsTest {
 
         refused(
                 ErrorCode.IMPORT_REFUSED,
-                () -> ProgressCalls.of(west.admin()).install("bills", old));
+                () -> ClientTools.of(west.admin()).progress().install("bills", old));
         west.publish("bills", "e");
         try (Consumer heir = join(west, "bills")) {
             assertThat(
@@ -179,7 +180,7 @@ class FollowingGroupsTest {
                                                 "short", List.of("default/short"), false, true),
                                         _ -> {})
                                 .json()
-                                .path("warnings")
+                                .warnings()
                                 .toString())
                 .contains("is paused at the source");
     }
@@ -235,7 +236,7 @@ class FollowingGroupsTest {
     void malformedProgressIsRefusedAndOffsetsWithoutAListenerAreNamed() {
         west.apply("Stream", "odd", "mirror: {restore: test}");
         west.apply("Group", "odd", "stream: odd, mirror: true");
-        ProgressCalls calls = ProgressCalls.of(west.admin());
+        ProgressCalls calls = ClientTools.of(west.admin()).progress();
         for (long[] bounds : new long[][] {{1}, {3, 2}, {2, 2}, {-1, 2}, {1, 6}}) {
             refused(
                     ErrorCode.INVALID_REQUEST,

@@ -3,7 +3,6 @@ package io.hadron.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.Publisher;
 import io.hadron.client.StageOutcome;
@@ -11,16 +10,18 @@ import io.hadron.client.Transaction;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.FollowerRow;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
-import io.hadron.client.internal.admin.PromoteCalls;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Report;
 import io.hadron.operations.link.LinkStatus;
 import io.hadron.operations.link.Mirroring;
 import io.hadron.operations.link.Promotion;
+import io.hadron.operations.link.PromotionResult;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
@@ -69,7 +70,7 @@ class FollowingPipelinesTest {
         site.admin().apply(ChangeSet.of("test", yaml.replace("NS", shop)));
     }
 
-    private Report<ObjectNode> mirror(Site site, boolean pipelines, boolean replace) {
+    private Report<?> mirror(Site site, boolean pipelines, boolean replace) {
         return Mirroring.apply(
                 site,
                 new Mirroring.Order(
@@ -83,14 +84,14 @@ class FollowingPipelinesTest {
         site.awaitLink(shop);
     }
 
-    private Report<ObjectNode> promote(
+    private Report<PromotionResult> promote(
             Site site, boolean forced, boolean dryRun, String... streams) {
         return Promotion.run(
                 site, new Promotion.Order(shop, List.of(streams), forced, dryRun), _ -> {});
     }
 
     /** The source may still be placing the last outputs. */
-    private ObjectNode promoteAtRest(Site site) {
+    private PromotionResult promoteAtRest(Site site) {
         return Site.patiently()
                 .until(() -> promote(site, false, false), report -> report.failure() == null)
                 .json();
@@ -143,16 +144,13 @@ class FollowingPipelinesTest {
 
         try (var _ = worker(east, new CountDownLatch(0))) {
             Site.until(() ->
-                    promote(west, false, true)
-                            .json()
-                            .at("/pipelines/0/mayRepeat")
-                            .asText()
+                    String.valueOf(promote(west, false, true).json().pipelines().get(0).mayRepeat())
                             .contains("still has workers"));
             assertThat(promote(west, false, false).shortfall()).isEqualTo(FailureKind.CONFLICT);
         }
-        ObjectNode there = promoteAtRest(west);
-        assertThat(there.path("warnings")).isEmpty();
-        assertThat(there.at("/pipelines/0/open").asLong()).isEqualTo(2);
+        PromotionResult there = promoteAtRest(west);
+        assertThat(there.warnings()).isEmpty();
+        assertThat(there.pipelines().get(0).open()).isEqualTo(2);
         assertThat(west.admin().get("", shop, ""))
                 .noneMatch(object -> object.yaml().contains("mirror"))
                 .anyMatch(object -> object.ref().name().equals("leap"));
@@ -163,7 +161,7 @@ class FollowingPipelinesTest {
         assertThatThrownBy(() -> mirror(east, true, false))
                 .hasMessageContaining("would be replaced");
         follow(east, true);
-        assertThat(promoteAtRest(east).at("/pipelines/0/open").asLong()).isOne();
+        assertThat(promoteAtRest(east).pipelines().get(0).open()).isOne();
         publish(east, "approved", "c");
         assertThat(chargeUntil(east, 3)).containsExactly("b", "a", "c");
         assertThat(charged).containsExactly("b", "a", "c");
@@ -180,11 +178,11 @@ class FollowingPipelinesTest {
             try {
                 Site.until(() -> charged.size() == 1);
                 west.awaitLink(shop);
-                Report<ObjectNode> refused = promote(west, false, false);
+                Report<PromotionResult> refused = promote(west, false, false);
                 assertThat(refused.shortfall()).isEqualTo(FailureKind.CONFLICT);
-                assertThat(refused.json().at("/pipelines/0/mayRepeat").asText())
+                assertThat(refused.json().pipelines().get(0).mayRepeat())
                         .isEqualTo("the tasks at the source's workers: 1");
-                assertThat(promote(west, true, false).json().path("promoted").asBoolean()).isTrue();
+                assertThat(promote(west, true, false).json().promoted()).isTrue();
             } finally {
                 gate.countDown();
             }
@@ -206,9 +204,9 @@ class FollowingPipelinesTest {
         try {
             west.stop(1);
             west.restart(1);
-            Site.until(
-                    () -> promote(west, true, true).json().at("/pipelines/0/open").asLong() == 2);
-            assertThat(promote(west, true, false).json().at("/pipelines/0/mayRepeat").asText())
+            Site.until(() ->
+                    Objects.equals(promote(west, true, true).json().pipelines().get(0).open(), 2L));
+            assertThat(promote(west, true, false).json().pipelines().get(0).mayRepeat())
                     .isEqualTo("all stages and outputs since its last copy");
         } finally {
             east.restart(1);
@@ -248,7 +246,7 @@ class FollowingPipelinesTest {
         assertThat(promote(west, false, false).shortfall()).isEqualTo(FailureKind.CONFLICT);
 
         east.admin().pipelines().resume("short/fulfil");
-        assertThat(promoteAtRest(west).at("/pipelines/0/open").asLong()).isOne();
+        assertThat(promoteAtRest(west).pipelines().get(0).open()).isOne();
     }
 
     @Test
@@ -257,7 +255,7 @@ class FollowingPipelinesTest {
         assertThat(mirror(west, false, false).notes().toString())
                 .contains("Pipeline/names/fulfil stays behind");
         west.awaitLink(shop);
-        assertThat(promote(west, false, true).json().path("warnings").toString())
+        assertThat(promote(west, false, true).json().warnings().toString())
                 .contains("Pipeline/names/fulfil stays behind", "Schedule/names/leap stays behind");
 
         follow(west, false);
@@ -266,10 +264,10 @@ class FollowingPipelinesTest {
                 LinkStatus.warnings(west, LinkStatus.of(west, shop))
                         .toString()
                         .contains("fulfil differs"));
-        assertThat(promote(west, false, true).json().path("warnings").toString())
+        assertThat(promote(west, false, true).json().warnings().toString())
                 .contains("differs from the source's document in stages");
         follow(west, false);
-        assertThat(promoteAtRest(west).path("warnings")).isEmpty();
+        assertThat(promoteAtRest(west).warnings()).isEmpty();
     }
 
     @Test
@@ -282,7 +280,7 @@ class FollowingPipelinesTest {
         west.awaitState(
                 "blank/orders", "copying", "the state of the pipeline absent is not copied");
         assertThat(promote(west, false, false).shortfall()).isEqualTo(FailureKind.CONFLICT);
-        assertThat(promote(west, true, false).json().path("warnings").toString())
+        assertThat(promote(west, true, false).json().warnings().toString())
                 .contains("blank/absent has no complete copy");
         Site.until(() -> west.admin().pipelines().describe("blank/absent").paused());
     }
@@ -325,7 +323,8 @@ class FollowingPipelinesTest {
             assertThat(west.status("gated/orders", Probe.SOURCE_AND_PROGRESS))
                     .flatMap(MirrorRow::pipelines)
                     .anyMatch(row -> !row.fresh());
-            PromoteCalls.of(west.admin())
+            ClientTools.of(west.admin())
+                    .promotions()
                     .promote(
                             west.admin().get("Stream", shop, "").stream()
                                     .map(ObjectInfo::id)
@@ -355,7 +354,7 @@ class FollowingPipelinesTest {
             chargeUntil(east, 1);
             cluster.awaitLink(shop);
 
-            assertThat(promoteAtRest(cluster).at("/pipelines/0/open").asLong()).isEqualTo(2);
+            assertThat(promoteAtRest(cluster).pipelines().get(0).open()).isEqualTo(2);
             publish(cluster, "approved", "b", "c");
             assertThat(chargeUntil(cluster, 3)).containsExactlyInAnyOrder("a", "b", "c");
             assertThat(charged).containsOnlyOnce("a");

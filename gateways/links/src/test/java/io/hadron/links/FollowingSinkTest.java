@@ -7,7 +7,9 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.StartAt;
 import io.hadron.client.TlsOptions;
 import io.hadron.client.admin.SeekOptions;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.PromoteCalls;
+import io.hadron.operations.Json;
 import io.hadron.operations.link.Mirroring;
 import io.hadron.operations.link.Promotion;
 import io.hadron.operations.work.Document;
@@ -69,7 +71,10 @@ class FollowingSinkTest {
                             target.admin().get("Stream", "default", "orders").getFirst().id(),
                             0,
                             List.of());
-            assertThatThrownBy(() -> PromoteCalls.of(target.admin()).promote(List.of(input), true))
+            assertThatThrownBy(() ->
+                            ClientTools.of(target.admin())
+                                    .promotions()
+                                    .promote(List.of(input), true))
                     .hasMessageContaining("separated from default/receipts");
             assertThatThrownBy(() ->
                             target.apply(
@@ -100,10 +105,12 @@ class FollowingSinkTest {
     }
 
     private static String dryRun(Site site, String... streams) {
-        return Promotion.run(
-                        site, new Promotion.Order("eu", List.of(streams), false, true), _ -> {})
-                .json()
-                .toString();
+        return Json.compact(
+                Promotion.run(
+                                site,
+                                new Promotion.Order("eu", List.of(streams), false, true),
+                                _ -> {})
+                        .json());
     }
 
     private static Document sink(Site site) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Event;
 import io.hadron.client.Publisher;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.launch.LocalPorts;
+import io.hadron.operations.Json;
 import io.hadron.operations.link.LinkStatus;
 import java.util.List;
 import java.util.Random;
@@ -50,7 +52,7 @@ class LinkTest {
                 .allMatch(MirrorRow::isCaughtUp);
         east.awaitCaughtUp("echo");
         assertThat(east.read("echo", 7)).isEqualTo(east.read("chain", 7));
-        LinkCalls links = LinkCalls.of(west.admin());
+        LinkCalls links = ClientTools.of(west.admin()).links();
         assertThat(links.source("chain", List.of()).objects())
                 .anyMatch(object -> object.ref().name().equals("chain"));
         assertThat(links.sourceEnds("chain", List.of("default/chain")).get("default/chain"))
@@ -65,7 +67,7 @@ class LinkTest {
         mirrored("outage", "partitions: 1");
         MirrorRow before = cut("outage");
         west.awaitRows("outage", row -> row.lagMs() > before.lagMs());
-        assertThat(LinkStatus.of(west, "outage").getFirst().toString())
+        assertThat(Json.compact(LinkStatus.of(west, "outage").getFirst()))
                 .contains("\"sourceEnd\":null,\"lagRecords\":null");
         assertThat(west.status("outage", Probe.SOURCE_NOW)).noneMatch(MirrorRow::isCaughtUp);
         assertThat(west.metrics(1))
@@ -78,8 +80,7 @@ class LinkTest {
 
         west.awaitCaughtUp("outage");
         assertThat(west.awaitState("outage", "copying", "").lostOffsets()).isEqualTo(2);
-        assertThat(LinkStatus.of(west, "outage").getFirst().path("unprovenAt").asLong())
-                .isEqualTo(before.end());
+        assertThat(LinkStatus.of(west, "outage").getFirst().unprovenAt()).isEqualTo(before.end());
         assertThat(west.read("outage", 4)).endsWith(east.read("outage", 1).getFirst());
         assertThat(west.metrics(1))
                 .containsPattern("hadron_mirror_lost_offsets.link=\"outage\".* 2");

@@ -1,10 +1,8 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.internal.admin.FollowerRow;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -108,15 +106,15 @@ final class PipelineRisks {
                 : "stop the source's producers and workers, pause its schedules, and repeat the command";
     }
 
-    ObjectNode json() {
-        return Json.object()
-                .put("pipeline", name)
-                .put("stream", input)
-                .put("complete", isComplete())
-                .put("fresh", risk() == null)
-                .put("open", isComplete() ? Long.valueOf(open()) : null)
-                .put("paused", isPaused())
-                .put("mayRepeat", risk());
+    PromotionResult.Pipeline row() {
+        return new PromotionResult.Pipeline(
+                name,
+                input,
+                isComplete(),
+                risk() == null,
+                isComplete() ? open() : null,
+                isPaused(),
+                risk());
     }
 
     private boolean isFresh() {

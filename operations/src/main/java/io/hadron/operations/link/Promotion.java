@@ -1,9 +1,9 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.client.internal.admin.PromoteCalls;
@@ -15,7 +15,6 @@ import io.hadron.core.survival.Fate;
 import io.hadron.core.survival.Hazard;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.proto.ErrorCode;
@@ -70,15 +69,16 @@ public final class Promotion {
      * @param confirm gets the answer of a dry run if something may be lost, and throws to prevent
      *     that
      */
-    public static Report<ObjectNode> run(Call call, Order order, Consumer<ObjectNode> confirm) {
+    public static Report<PromotionResult> run(
+            Call call, Order order, Consumer<PromotionResult> confirm) {
         Mirroring.requireLink(call, order.link());
         return new Promotion(call, order).run(confirm);
     }
 
-    private Report<ObjectNode> run(Consumer<ObjectNode> confirm) {
+    private Report<PromotionResult> run(Consumer<PromotionResult> confirm) {
         if (mirrors.isEmpty()) {
             return Report.of(
-                    json(true),
+                    result(true),
                     List.of(
                             "The mirrors were promoted earlier; hadron cluster audit shows their ends."));
         }
@@ -90,7 +90,7 @@ public final class Promotion {
         chosen.work.warnings(risks).forEach(this::warn);
         boolean safe = isSafe();
         if (!safe && !order.acceptLoss()) {
-            return Report.of(json(false))
+            return Report.of(result(false))
                     .withFailure(
                             new OperationFailure(
                                     FailureKind.CONFLICT,
@@ -98,17 +98,17 @@ public final class Promotion {
                                     advice()));
         }
         if (order.dryRun()) {
-            return Report.of(json(false));
+            return Report.of(result(false));
         }
         if (!safe) {
-            confirm.accept(json(false));
+            confirm.accept(result(false));
         }
         promote(!safe);
         askSourceAgain();
         chosen.work.warnings(risks).forEach(this::warn);
         List<String> unstarted = chosen.work.startSources(call, risks);
         unstarted.forEach(this::warn);
-        Report<ObjectNode> report = Report.of(json(true), nextSteps());
+        Report<PromotionResult> report = Report.of(result(true), nextSteps());
         if (!unstarted.isEmpty() && (isSafe() || order.acceptLoss())) {
             return report.withFailure(
                     OperationFailure.failed(
@@ -156,7 +156,8 @@ public final class Promotion {
 
     private List<MirrorRow> probe() {
         List<MirrorRow> status =
-                LinkCalls.of(call.admin())
+                ClientTools.of(call.admin())
+                        .links()
                         .status(
                                 order.link(),
                                 chosen.allMirrors(),
@@ -225,7 +226,8 @@ public final class Promotion {
         try {
             SourceDifferences.of(
                             chosen,
-                            LinkCalls.of(call.admin())
+                            ClientTools.of(call.admin())
+                                    .links()
                                     .source(order.link(), risks.reachableSources()))
                     .forEach(this::warn);
         } catch (HadronException e) {
@@ -246,7 +248,9 @@ public final class Promotion {
     private void askSourceAgain() {
         try {
             risks.update(
-                    LinkCalls.of(call.admin()).sourceEnds(order.link(), risks.reachableSources()));
+                    ClientTools.of(call.admin())
+                            .links()
+                            .sourceEnds(order.link(), risks.reachableSources()));
         } catch (HadronException e) {
             warn("the source's ends are unknown: " + e.getMessage());
             risks.update(Map.of());
@@ -291,45 +295,39 @@ public final class Promotion {
                                 mirror.path("id").asLong(),
                                 mirror.path("revision").asLong(),
                                 risks.ends(name))));
-        PromoteCalls.of(call.admin()).promote(checked, forced);
+        ClientTools.of(call.admin()).promotions().promote(checked, forced);
     }
 
-    private ObjectNode json(boolean promoted) {
-        ObjectNode json =
-                Json.object()
-                        .put("link", order.link())
-                        .put("promoted", promoted)
-                        .put("mayLose", mirrors.isEmpty() ? null : Boolean.valueOf(!isSafe()));
-        mirrors.keySet().forEach(json.putArray("streams")::add);
-        json.putArray("partitions").addAll(risks.partitions());
-        ArrayNode groups = json.putArray("groups");
+    private PromotionResult result(boolean promoted) {
+        // Asking for the groups may add a warning.
+        List<PromotionResult.Group> groups = groupRisks();
+        return new PromotionResult(
+                order.link(),
+                promoted,
+                mirrors.isEmpty() ? null : !isSafe(),
+                List.copyOf(mirrors.keySet()),
+                risks.partitions(),
+                groups,
+                pipelines.stream().map(PipelineRisks::row).toList(),
+                List.copyOf(chosen.schedules.keySet()),
+                List.copyOf(chosen.connectors.keySet()),
+                List.copyOf(warnings));
+    }
+
+    private List<PromotionResult.Group> groupRisks() {
+        List<PromotionResult.Group> groups = new ArrayList<>();
         chosen.groups.forEach((name, group) -> {
             String stream = ChosenMirrors.streamOf(group);
-            groups.add(
-                    group(name, stream)
-                            .put(
-                                    "mayRepeat",
-                                    risks.isSafe(stream)
-                                            ? Long.valueOf(0)
-                                            : unfinished(QualifiedName.parse(name))));
+            boolean fresh = risks.isSafe(stream);
+            Long mayRepeat = fresh ? Long.valueOf(0) : unfinished(QualifiedName.parse(name));
+            groups.add(new PromotionResult.Group(name, stream, fresh, mayRepeat));
         });
         mirrors.forEach((stream, mirror) -> {
             if (mirror.at("/spec/mirror/kafkaGroups").asBoolean() && !risks.isSafe(stream)) {
-                groups.add(group("kafka:*", stream).putNull("mayRepeat"));
+                groups.add(new PromotionResult.Group("kafka:*", stream, false, null));
             }
         });
-        json.putArray("pipelines").addAll(pipelines.stream().map(PipelineRisks::json).toList());
-        chosen.schedules.keySet().forEach(json.putArray("schedules")::add);
-        chosen.connectors.keySet().forEach(json.putArray("connectors")::add);
-        warnings.forEach(json.putArray("warnings")::add);
-        return json;
-    }
-
-    private ObjectNode group(String name, String stream) {
-        return Json.object()
-                .put("group", name)
-                .put("stream", stream)
-                .put("fresh", risks.isSafe(stream));
+        return groups;
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.operations.Figures;
 import java.util.ArrayList;
@@ -85,8 +84,9 @@ final class PromotionRisks {
         return !of(stream).isEmpty() && of(stream).stream().allMatch(MirrorRow::isCaughtUp);
     }
 
-    List<ObjectNode> partitions() {
-        return all().map(row -> LinkStatus.json(row).put("loss", loss(row))).toList();
+    List<PromotionResult.Partition> partitions() {
+        return all().map(row -> new PromotionResult.Partition(MirrorPartition.of(row), loss(row)))
+                .toList();
     }
 
     private static @Nullable String loss(MirrorRow row) {

@@ -17,7 +17,7 @@ class PromotionRisksTest {
 
     private static String loss(PromotionRisks risks) {
         assertThat(risks.isSafe("a/s")).isFalse();
-        return risks.partitions().getLast().path("loss").asText();
+        return risks.partitions().getLast().loss();
     }
 
     private static PromotionRisks afterwards(Long... sourceEnds) {

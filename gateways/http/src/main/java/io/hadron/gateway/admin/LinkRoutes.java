@@ -5,12 +5,14 @@ import static io.hadron.gateway.admin.ObjectRoutes.OUTPUT;
 import static io.hadron.gateway.admin.ObjectRoutes.TAKE_OVER;
 
 import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.link.Mirroring;
 import io.hadron.operations.link.Promotion;
+import io.hadron.operations.link.PromotionResult;
 import java.util.List;
 
 /** The routes of {@code hadron link mirror} and {@code promote}. */
@@ -55,7 +57,7 @@ final class LinkRoutes {
                         .command("link promote")
                         .params(STREAM, ACCEPT_LOSS, DRY_RUN)
                         .listing()
-                        .handle(LinkRoutes::promote));
+                        .answers(PromotionResult.class, LinkRoutes::promote));
     }
 
     private static Answer mirror(Request request) {
@@ -79,13 +81,13 @@ final class LinkRoutes {
         return ObjectRoutes.yaml(Mirroring.documents(request, order).json());
     }
 
-    private static Answer promote(Request request) {
+    private static HttpAnswer<PromotionResult> promote(Request request) {
         List<String> streams =
                 request.all(STREAM).stream()
                         .map(name -> request.names().ref("Stream", name))
                         .map(ref -> ref.namespace() + "/" + ref.name())
                         .toList();
-        return Answer.report(
+        return HttpAnswer.report(
                 Promotion.run(
                         request,
                         new Promotion.Order(

@@ -1,8 +1,9 @@
 package io.hadron.gateway.admin;
 
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.link.LinkStatus;
+import io.hadron.operations.link.MirrorPartition;
 import java.util.List;
 
 /** The routes of {@code hadron link status}. */
@@ -14,11 +15,16 @@ final class LinkStatusRoutes {
                 Route.get("/mirrors", "Show the state and the lag of each mirrored partition.")
                         .command("link status")
                         .listing()
-                        .handle(request -> Answer.json(LinkStatus.of(request, ""))),
+                        .answersList(
+                                MirrorPartition.class,
+                                request -> HttpAnswer.json(LinkStatus.of(request, ""))),
                 Route.get("/links/{name}/status", "Show the mirrored partitions of one link.")
                         .command("link status")
                         .listing()
-                        .handle(request ->
-                                Answer.json(LinkStatus.of(request, request.path("name")))));
+                        .answersList(
+                                MirrorPartition.class,
+                                request ->
+                                        HttpAnswer.json(
+                                                LinkStatus.of(request, request.path("name")))));
     }
 }
