@@ -8,8 +8,6 @@ import io.hadron.client.HadronClient;
 import io.hadron.core.model.FileText;
 import io.hadron.ddl.SourceFile;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.outbox.Connector;
 import io.hadron.outbox.Dialect;
@@ -164,36 +162,7 @@ public final class OutboxCommand {
         void run(Session session, OutboxConfig config) throws SQLException {
             TableStatus status = TableStatus.of(config, session::say);
             status.notes().forEach(session::say);
-            Double seconds = status.oldestSeconds();
-            Long oldestMs = seconds == null ? null : Math.round(seconds * 1000);
-            session.output()
-                    .object(
-                            Json.object()
-                                    .put("table", status.table())
-                                    .put("waiting", status.waiting())
-                                    .put("oldestMs", oldestMs)
-                                    .put("refused", status.refused())
-                                    .put("skipped", status.skipped())
-                                    .put("working", status.served()),
-                            node ->
-                                    "Table "
-                                            + status.table()
-                                            + "\n  connector: "
-                                            + (status.served() ? "working" : "none")
-                                            + "\n  waiting: "
-                                            + Figures.count(status.waiting())
-                                            + " rows"
-                                            + (oldestMs == null || status.waiting() == 0
-                                                    ? ""
-                                                    : ", the oldest for " + Figures.age(oldestMs))
-                                            + "\n  refused: "
-                                            + Figures.count(status.refused())
-                                            + " rows\n"
-                                            + (status.skipped() == 0
-                                                    ? ""
-                                                    : "  skipped: "
-                                                            + Figures.count(status.skipped())
-                                                            + " rows that count as published\n"));
+            session.output().object(OutboxStatus.of(status), OutboxStatus::text);
         }
     }
 }
