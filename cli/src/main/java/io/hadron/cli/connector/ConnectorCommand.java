@@ -1,6 +1,5 @@
 package io.hadron.cli.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
@@ -10,6 +9,7 @@ import io.hadron.operations.Deadline;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorOrders;
+import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.operations.connector.Skipping;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.work.Document;
@@ -39,7 +39,7 @@ public final class ConnectorCommand {
         return ConnectorOperations.find(session, session.names().ref("Connector", name));
     }
 
-    private static int show(Session session, ObjectNode status) {
+    private static int show(Session session, ConnectorRow status) {
         session.output().object(status, ConnectorText::of);
         return ExitCode.OK;
     }

@@ -1,117 +1,118 @@
 package io.hadron.cli.connector;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
+import io.hadron.operations.connector.AccountStatus;
+import io.hadron.operations.connector.ConnectorRow;
+import io.hadron.operations.connector.ConnectorTask;
+import io.hadron.operations.connector.ParkedTask;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Connectors for people. */
 public final class ConnectorText {
-    static final Table TABLE =
-            new Table(
-                    Column.text("NAMESPACE", "namespace"),
-                    Column.text("NAME", "name"),
-                    Column.text("STATE", "state"),
-                    new Column("WORKERS", ConnectorText::workers, false),
-                    Column.number("RECORDS", "records"),
-                    new Column("LAG", ConnectorText::lag, true),
-                    Column.number("PARKED", "parked"),
-                    new Column("CAUSE", row -> row.path("waitsFor").asText("-"), false),
-                    Column.text("ERROR", "error"));
-    static final Table PARKED =
-            new Table(
-                    Column.text("ID", "id"),
-                    Column.text("SINCE", "parkedAt"),
-                    Column.text("ERROR", "error"));
-    private static final Table TASKS =
-            new Table(
-                    Column.text("TASK", "id"),
-                    Column.text("STATE", "state"),
-                    Column.text("WORKER", "worker"),
-                    Column.text("CHECKPOINT", "checkpoint"),
-                    Column.text("ERROR", "error"));
+    static final Table<ConnectorRow> TABLE =
+            new Table<>(
+                    Column.text("NAMESPACE", ConnectorRow::namespace),
+                    Column.text("NAME", ConnectorRow::name),
+                    Column.text("STATE", ConnectorRow::state),
+                    new Column<>("WORKERS", ConnectorText::workers, false),
+                    Column.number("RECORDS", ConnectorRow::records),
+                    new Column<>("LAG", ConnectorText::lag, true),
+                    Column.number("PARKED", ConnectorRow::parked),
+                    Column.text("CAUSE", ConnectorRow::waitsFor),
+                    Column.text("ERROR", ConnectorRow::error));
+    static final Table<ParkedTask> PARKED =
+            new Table<>(
+                    Column.text("ID", row -> row.task().id()),
+                    Column.text("SINCE", ParkedTask::parkedAt),
+                    Column.text("ERROR", row -> row.task().error()));
+    private static final Table<ConnectorTask> TASKS =
+            new Table<>(
+                    Column.text("TASK", ConnectorTask::id),
+                    Column.text("STATE", ConnectorTask::state),
+                    Column.text("WORKER", ConnectorTask::worker),
+                    Column.text("CHECKPOINT", ConnectorTask::checkpoint),
+                    Column.text("ERROR", ConnectorTask::error));
 
-    private static final Table USERS =
-            new Table(
-                    Column.text("KIND", "kind"),
-                    Column.text("NAME", "name"),
-                    Column.number("CALLS", "calls"),
-                    Column.text("CALLS/S", "callsPerSecond"),
-                    Column.text("ERROR", "error"));
+    private static final Table<AccountStatus.User> USERS =
+            new Table<>(
+                    Column.text("KIND", AccountStatus.User::kind),
+                    Column.text("NAME", AccountStatus.User::name),
+                    Column.number("CALLS", AccountStatus.User::calls),
+                    Column.text("CALLS/S", AccountStatus.User::callsPerSecond),
+                    Column.text("ERROR", AccountStatus.User::error));
 
     private ConnectorText() {}
 
     /** Returns the status of an Account. */
-    public static String account(JsonNode status) {
+    public static String account(AccountStatus status) {
         String share =
-                status.hasNonNull("rateUsedPercent")
-                        ? " (" + status.path("rateUsedPercent").asText() + " % of its rate)"
+                status.rateUsedPercent() != null
+                        ? " (" + status.rateUsedPercent() + " % of its rate)"
                         : "";
         return "Connection: "
-                + status.path("connection").asText()
+                + status.connection()
                 + ", "
-                + status.path("callsPerSecond").asText()
+                + status.callsPerSecond()
                 + " calls a second"
                 + share
                 + "\n"
-                + (status.path("users").isEmpty()
-                        ? "Nothing uses it.\n"
-                        : USERS.render(status.path("users").valueStream().toList()));
+                + (status.users().isEmpty() ? "Nothing uses it.\n" : USERS.render(status.users()));
     }
 
-    private static String workers(JsonNode status) {
-        return status.path("workers").isEmpty()
-                ? "-"
-                : String.join(", ", Json.texts(status.path("workers")));
+    private static String workers(ConnectorRow status) {
+        return status.workers().isEmpty() ? "-" : String.join(", ", status.workers());
     }
 
-    private static String lag(JsonNode status) {
-        long ms = status.path("lagMs").asLong();
-        return status.has("lagError")
+    private static String lag(ConnectorRow status) {
+        Long ms = status.lagMs();
+        return status.lagError() != null
                 ? "?"
-                : Figures.count(status.path("lag").asLong())
-                        + (ms < 1_000 ? "" : " (" + Figures.age(ms) + ")");
+                : Figures.count(status.lag())
+                        + (ms == null || ms < 1_000 ? "" : " (" + Figures.age(ms) + ")");
     }
 
-    public static String of(JsonNode status) {
+    public static String of(ConnectorRow status) {
         StringBuilder out =
                 new StringBuilder(
                         "Connector "
-                                + status.path("namespace").asText()
+                                + status.namespace()
                                 + "/"
-                                + status.path("name").asText()
+                                + status.name()
                                 + ": "
-                                + status.path("state").asText()
+                                + status.state()
                                 + "\n");
-        for (String field : List.of("source", "sink", "stage", "input", "output", "account")) {
-            line(out, field, Json.text(status, field));
-        }
+        line(out, "source", status.source());
+        line(out, "sink", status.sink());
+        line(out, "stage", status.stage());
+        line(out, "input", status.input());
+        line(out, "output", status.output());
+        line(out, "account", status.account());
         line(out, "workers", workers(status));
-        line(out, "records", Figures.count(status.path("records").asLong()));
-        line(
-                out,
-                "lag",
-                status.has("lagError")
-                        ? "unknown. " + status.path("lagError").asText()
-                        : lag(status));
-        line(out, "parked", Figures.count(status.path("parked").asLong()));
-        for (String field : List.of("skipped", "retried", "discarded")) {
-            long count = status.path(field).asLong();
-            line(out, field, count == 0 ? null : Figures.count(count));
+        line(out, "records", Figures.count(status.records()));
+        line(out, "lag", status.lagError() != null ? "unknown. " + status.lagError() : lag(status));
+        line(out, "parked", Figures.count(status.parked()));
+        ifAny(out, "skipped", status.skipped());
+        if (status.unparked() != null) {
+            ifAny(out, "retried", status.unparked().retried());
+            ifAny(out, "discarded", status.unparked().discarded());
         }
-        status.path("counters")
-                .forEachEntry((name, count) -> line(out, name, Figures.count(count.asLong())));
-        long throttledMs = status.path("throttledMs").asLong();
+        status.counters().forEach((name, count) -> line(out, name, Figures.count(count)));
+        long throttledMs = status.throttledMs();
         line(out, "throttled", throttledMs == 0 ? null : Figures.age(throttledMs));
-        line(out, "progress", Json.text(status, "lastProgress"));
-        line(out, "note", Json.text(status, "note"));
-        line(out, "error", Json.text(status, "error"));
-        line(out, "waiting", Json.text(status, "waitsFor"));
-        List<JsonNode> tasks = status.path("tasks").valueStream().toList();
+        line(out, "progress", Objects.toString(status.lastProgress(), null));
+        line(out, "note", status.note());
+        line(out, "error", status.error());
+        line(out, "waiting", status.waitsFor());
+        List<ConnectorTask> tasks = status.tasks();
         return tasks.isEmpty() ? out.toString() : out + "\n" + TASKS.render(tasks);
+    }
+
+    private static void ifAny(StringBuilder out, String label, long count) {
+        line(out, label, count == 0 ? null : Figures.count(count));
     }
 
     private static void line(StringBuilder out, String label, @Nullable String text) {

@@ -1,12 +1,12 @@
 package io.hadron.cli.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Report;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobOperations;
+import io.hadron.operations.job.JobRow;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -58,8 +58,7 @@ public final class JobCommand {
 
         @Override
         protected int run(Session session) {
-            Report<ObjectNode> report =
-                    Job.find(session, session.names().ref("Job", name)).cancel();
+            Report<JobRow> report = Job.find(session, session.names().ref("Job", name)).cancel();
             session.output().object(report.json(), JobText::of);
             session.output().flush();
             return session.finish(report);

@@ -1,70 +1,55 @@
 package io.hadron.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
+import io.hadron.operations.job.JobRow;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Jobs for people. */
 public final class JobText {
-    static final Table TABLE =
-            new Table(
-                    Column.text("NAMESPACE", "namespace"),
-                    Column.text("NAME", "name"),
-                    Column.text("STATE", "state"),
-                    count("TASKS", "total"),
-                    count("OPEN", "open"),
-                    count("RUNNING", "running"),
-                    count("DONE", "done"),
-                    new Column(
-                            "CAUSE",
-                            job -> job.path("waitsFor").asText(job.path("error").asText("-")),
-                            false));
+    static final Table<JobRow> TABLE =
+            new Table<>(
+                    Column.text("NAMESPACE", JobRow::namespace),
+                    Column.text("NAME", JobRow::name),
+                    Column.text("STATE", JobRow::state),
+                    Column.number("TASKS", job -> job.tasks().total()),
+                    Column.number("OPEN", job -> job.tasks().open()),
+                    Column.number("RUNNING", job -> job.tasks().running()),
+                    Column.number("DONE", job -> job.tasks().done()),
+                    Column.text(
+                            "CAUSE", job -> job.waitsFor() == null ? job.error() : job.waitsFor()));
 
     private JobText() {}
 
-    private static Column count(String title, String field) {
-        return new Column(title, job -> count(job, field), true);
-    }
-
-    private static String count(JsonNode job, String field) {
-        return Figures.count(job.path("tasks").path(field).asLong());
-    }
-
-    public static String of(ObjectNode job) {
+    public static String of(JobRow job) {
         return "Job "
-                + job.path("namespace").asText()
+                + job.namespace()
                 + "/"
-                + job.path("name").asText()
+                + job.name()
                 + " (id "
-                + job.path("id").asText()
+                + job.id()
                 + "): "
-                + job.path("state").asText()
+                + job.state()
                 + "\n"
-                + line("code", job.path("run").asText() + " over " + job.path("source").asText())
+                + line("code", job.run() + " over " + job.source())
                 + line(
                         "tasks",
                         "%s of %s done, %s running, %s open"
                                 .formatted(
-                                        count(job, "done"),
-                                        count(job, "total"),
-                                        count(job, "running"),
-                                        count(job, "open")))
-                + line("workers", String.join(", ", Json.texts(job.path("workers"))))
-                + line("lock", Json.text(job, "lock"))
-                + line("created", Json.text(job, "createdAt"))
-                + line("ended", Json.text(job, "endedAt"))
-                + line(
-                        "result",
-                        job.hasNonNull("resultBytes")
-                                ? Figures.size(job.path("resultBytes").asLong())
-                                : null)
-                + line("note", Json.text(job, "note"))
-                + line("waiting", Json.text(job, "waitsFor"))
-                + line("error", Json.text(job, "error"));
+                                        Figures.count(job.tasks().done()),
+                                        Figures.count(job.tasks().total()),
+                                        Figures.count(job.tasks().running()),
+                                        Figures.count(job.tasks().open())))
+                + line("workers", String.join(", ", job.workers()))
+                + line("lock", job.lock())
+                + line("created", job.createdAt().toString())
+                + line("ended", Objects.toString(job.endedAt(), null))
+                + line("result", job.resultBytes() != null ? Figures.size(job.resultBytes()) : null)
+                + line("note", job.note())
+                + line("waiting", job.waitsFor())
+                + line("error", job.error());
     }
 
     private static String line(String label, @Nullable String text) {

@@ -2,10 +2,11 @@ package io.hadron.cli.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.hadron.cli.output.Format;
 import io.hadron.cli.output.Output;
-import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Figures;
@@ -13,6 +14,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobStatus;
+import io.hadron.operations.job.JobTaskResult;
 import io.hadron.operations.job.ResultJson;
 import io.hadron.operations.work.StoredResult;
 import java.io.IOException;
@@ -31,6 +33,9 @@ import picocli.CommandLine.Parameters;
         })
 final class ResultCommand extends CliCommand {
     private static final int SHOWN_BYTES = 200;
+
+    /** The text reads only the beginning of the stored result. */
+    record Shown(@JsonUnwrapped JobTaskResult row, @JsonIgnore StoredResult stored) {}
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The job.")
     private String name = "";
@@ -61,7 +66,7 @@ final class ResultCommand extends CliCommand {
         }
         StoredResult result = status.result();
         if (result == null) {
-            session.output().object(status.json(), JobText::of);
+            session.output().object(status.row(), JobText::of);
         } else if (session.output().formatOr(Format.TABLE) == Format.TABLE) {
             printBytes(session, job, result);
         } else {
@@ -96,24 +101,24 @@ final class ResultCommand extends CliCommand {
     private JobStatus printTasks(Session session, Job job) throws InterruptedException {
         Output output = session.output();
         try (JobWait progress = new JobWait(session, !session.env().terminals().out());
-                RowStream rows =
-                        output.stream(row ->
-                                row.path("input").asText()
-                                        + "  "
-                                        + row.path("worker").asText()
-                                        + "  "
-                                        + row.path("value").asText())) {
+                RowPrinter<Shown> rows = output.printer(shown -> line(job, shown))) {
             return job.followTasks(
                     ordered,
                     progress::goOn,
-                    task -> {
-                        ObjectNode row = ResultJson.ofTask(job.streams(), task);
-                        rows.write(
-                                output.isTable()
-                                        ? row.put("value", beginning(job, task.result()))
-                                        : row);
-                    });
+                    task ->
+                            rows.write(
+                                    new Shown(
+                                            ResultJson.ofTask(job.streams(), task),
+                                            task.result())));
         }
+    }
+
+    private static String line(Job job, Shown task) {
+        return task.row().input()
+                + "  "
+                + task.row().worker()
+                + "  "
+                + beginning(job, task.stored());
     }
 
     private static String beginning(Job job, StoredResult result) {

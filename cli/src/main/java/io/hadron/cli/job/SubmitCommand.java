@@ -144,7 +144,7 @@ final class SubmitCommand extends CliCommand {
         try (JobWait progress = new JobWait(session, wait)) {
             status = wait ? job.awaitEnd(progress::goOn) : job.awaitListing(progress::show);
         }
-        session.output().object(status.json(), JobText::of);
+        session.output().object(status.row(), JobText::of);
         return wait ? JobWait.exit(session, status) : ExitCode.OK;
     }
 

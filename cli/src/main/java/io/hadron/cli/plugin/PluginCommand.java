@@ -1,13 +1,12 @@
 package io.hadron.cli.plugin;
 
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.plugin.PluginOperations;
+import io.hadron.operations.plugin.PluginRow;
 import picocli.CommandLine.Command;
 
 /** {@code hadron plugin}. */
@@ -16,21 +15,15 @@ import picocli.CommandLine.Command;
         description = "Push jars and programs for workers to run, and list them.",
         subcommands = {PushCommand.class, PluginCommand.ListPlugins.class})
 public final class PluginCommand {
-    private static final Table TABLE =
-            new Table(
-                    Column.text("NAMESPACE", "namespace"),
-                    Column.text("NAME", "name"),
-                    Column.text("FORM", "form"),
-                    Column.bytes("SIZE", "size"),
-                    new Column("VERSIONS", row -> Figures.count(row.path("versions").size()), true),
-                    Column.text("SHA256", "sha256"),
-                    new Column(
-                            "TYPES",
-                            row ->
-                                    row.path("types").isEmpty()
-                                            ? "-"
-                                            : String.join(",", Json.texts(row.path("types"))),
-                            false));
+    private static final Table<PluginRow> TABLE =
+            new Table<>(
+                    Column.text("NAMESPACE", PluginRow::namespace),
+                    Column.text("NAME", PluginRow::name),
+                    Column.text("FORM", PluginRow::form),
+                    Column.bytes("SIZE", PluginRow::size),
+                    Column.number("VERSIONS", row -> row.versions().size()),
+                    Column.text("SHA256", PluginRow::sha256),
+                    Column.text("TYPES", row -> String.join(",", row.types())));
 
     private PluginCommand() {}
 

@@ -1,6 +1,5 @@
 package io.hadron.cli.plugin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
@@ -13,6 +12,7 @@ import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.plugin.PluginFile;
 import io.hadron.operations.plugin.PluginOperations;
+import io.hadron.operations.plugin.PushResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,15 +110,15 @@ final class PushCommand extends CliCommand {
         if (copy.size() > LARGE_BYTES) {
             session.say("Pushing " + Figures.size(copy.size()) + ".");
         }
-        ObjectNode pushed;
+        PushResult pushed;
         try (Progress progress = session.progress("bytes", copy.size())) {
             pushed = PluginOperations.push(session, plugin, copy, sent -> progress.at(sent, ""));
         }
         session.output()
                 .object(
                         pushed,
-                        node ->
-                                (node.path("changed").asBoolean() ? "pushed " : "unchanged ")
+                        result ->
+                                (result.changed() ? "pushed " : "unchanged ")
                                         + plugin.name()
                                         + "@"
                                         + copy.sha256()

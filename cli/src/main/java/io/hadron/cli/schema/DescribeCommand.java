@@ -15,6 +15,9 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.connector.AccountStatus;
+import io.hadron.operations.connector.ConnectorRow;
+import io.hadron.operations.job.JobRow;
 import io.hadron.operations.schema.ObjectOperations;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,8 +48,11 @@ public final class DescribeCommand extends CliCommand {
             throw OperationFailure.usage(
                     "describe takes one object", "hadron describe Stream/shop/orders");
         }
-        session.output()
-                .object(ObjectOperations.describe(session, refs.getFirst()), DescribeCommand::text);
+        StringBuilder status = new StringBuilder();
+        ObjectNode object =
+                ObjectOperations.describe(
+                        session, refs.getFirst(), typed -> status.append(statusText(typed)));
+        session.output().object(object, node -> text(node) + status);
         return ExitCode.OK;
     }
 
@@ -73,8 +79,7 @@ public final class DescribeCommand extends CliCommand {
         JsonNode status = node.path("status");
         if (node.path("kind").asText().equals("Group")) {
             out.append('\n').append(GroupText.of(status));
-        } else if (node.path("kind").asText().equals("Pipeline")) {
-            out.append('\n').append(PipelineText.of(status));
+
         } else if (node.path("kind").asText().equals("Schedule")) {
             out.append('\n').append(ScheduleText.of(status));
         } else if (status.has("diskUsedBytes")) {
@@ -86,14 +91,17 @@ public final class DescribeCommand extends CliCommand {
         }
         status.path("owned")
                 .forEach(part -> out.append("  owns ").append(part.asText()).append('\n'));
-        if (node.path("kind").asText().equals("Connector")) {
-            out.append('\n').append(ConnectorText.of(status));
-        } else if (node.path("kind").asText().equals("Job")) {
-            out.append('\n').append(JobText.of((ObjectNode) status));
-        } else if (node.path("kind").asText().equals("Account")) {
-            out.append('\n').append(ConnectorText.account(status));
-        }
         return out.toString();
+    }
+
+    private static String statusText(Object status) {
+        return switch (status) {
+            case ObjectNode pipeline when pipeline.has("stages") -> "\n" + PipelineText.of(pipeline);
+            case ConnectorRow connector -> "\n" + ConnectorText.of(connector);
+            case JobRow job -> "\n" + JobText.of(job);
+            case AccountStatus account -> "\n" + ConnectorText.account(account);
+            default -> "";
+        };
     }
 
     static String diskUse(JsonNode namespace) {

@@ -1,13 +1,12 @@
 package io.hadron.cli.worker;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Report;
 import io.hadron.operations.worker.WorkerOperations;
+import io.hadron.operations.worker.WorkerRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,15 +15,15 @@ import picocli.CommandLine.Option;
 
 @Command(name = "list", description = "List the workers, also those that have died lately.")
 final class ListWorkers extends CliCommand {
-    private static final Table TABLE =
-            new Table(
-                    Column.text("NAMESPACE", "namespace"),
-                    Column.text("NAME", "name"),
-                    new Column("STATE", ListWorkers::state, false),
-                    Column.number("SLOTS", "slots"),
-                    Column.number("RUNNING", "running"),
-                    Column.millis("SILENT", "silentMs"),
-                    new Column("LABELS", ListWorkers::labels, false));
+    private static final Table<WorkerRow> TABLE =
+            new Table<>(
+                    Column.text("NAMESPACE", WorkerRow::namespace),
+                    Column.text("NAME", WorkerRow::name),
+                    new Column<>("STATE", ListWorkers::state, false),
+                    Column.number("SLOTS", WorkerRow::slots),
+                    Column.number("RUNNING", WorkerRow::running),
+                    Column.millis("SILENT", WorkerRow::silentMs),
+                    new Column<>("LABELS", ListWorkers::labels, false));
 
     @Option(
             names = "--since",
@@ -34,7 +33,7 @@ final class ListWorkers extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        List<ObjectNode> rows = WorkerOperations.list(session, session.listedNamespace(), since);
+        List<WorkerRow> rows = WorkerOperations.list(session, session.listedNamespace(), since);
         return session.print(
                 Report.of(rows)
                         .withNoteIf(
@@ -43,18 +42,17 @@ final class ListWorkers extends CliCommand {
                 TABLE);
     }
 
-    private static String state(JsonNode worker) {
-        return worker.path("state").asText()
-                + (worker.path("draining").asBoolean() ? " (draining)" : "")
-                + (worker.path("stopped").asBoolean() ? " (stopped)" : "");
+    private static String state(WorkerRow worker) {
+        return worker.state()
+                + (worker.draining() ? " (draining)" : "")
+                + (worker.stopped() ? " (stopped)" : "");
     }
 
-    private static String labels(JsonNode worker) {
-        return worker.path("labels").isEmpty()
+    private static String labels(WorkerRow worker) {
+        return worker.labels().isEmpty()
                 ? "-"
-                : worker.path("labels")
-                        .propertyStream()
-                        .map(label -> label.getKey() + "=" + label.getValue().asText())
+                : worker.labels().entrySet().stream()
+                        .map(label -> label.getKey() + "=" + label.getValue())
                         .collect(Collectors.joining(","));
     }
 }

@@ -427,7 +427,7 @@ class KafkaTest {
             assertThat(error).contains(topic + "-0", "offset 1");
             workers.awaitLag("c", 2);
             writeValues("c");
-            assertThat(workers.awaitLag("c", 3).path("lagMs").asLong()).isPositive();
+            assertThat(workers.awaitLag("c", 3).lagMs()).isPositive();
             workers.skip("c");
             assertThat(workers.records("out", 3))
                     .extracting(Message::valueText)

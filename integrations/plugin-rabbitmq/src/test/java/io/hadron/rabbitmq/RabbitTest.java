@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import io.hadron.client.Event;
@@ -12,6 +11,7 @@ import io.hadron.client.Message;
 import io.hadron.launch.Jvm;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorOrders;
+import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.plugin.BadRecord;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Next;
@@ -333,9 +333,9 @@ class RabbitTest {
             assertThat(channel.basicGet("dead", true).getBody()).hasSize(9 << 20);
             channel.queueDelete(queue);
             workers.await(() -> {
-                ObjectNode status = ConnectorOperations.status(workers.call(), connector);
-                return status.path("state").asText().equals("PARKED")
-                        && status.path("error").asText().contains("Create the queue");
+                ConnectorRow status = ConnectorOperations.status(workers.call(), connector);
+                return status.state().toString().equals("PARKED")
+                        && String.valueOf(status.error()).contains("Create the queue");
             });
         }
     }

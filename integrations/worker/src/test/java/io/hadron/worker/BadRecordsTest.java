@@ -213,8 +213,8 @@ class BadRecordsTest extends WithWorkers {
                 "a running connector",
                 () ->
                         ConnectorOperations.status(call, tenant.document("c"))
-                                .path("state")
-                                .asText()
+                                .state()
+                                .toString()
                                 .equals("RUNNING"));
     }
 

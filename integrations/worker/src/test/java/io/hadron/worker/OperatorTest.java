@@ -4,7 +4,6 @@ import static io.hadron.worker.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
@@ -19,6 +18,7 @@ import io.hadron.operations.NotingCall;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorOrders;
+import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.operations.finding.Findings;
 import io.hadron.operations.schema.ObjectOperations;
 import io.hadron.operations.schema.Waiting;
@@ -63,16 +63,16 @@ class OperatorTest extends WithWorkers {
     private final Call call = new Operator(tenant.client(), Duration.ofMinutes(1), ZoneOffset.UTC);
     private final AtomicBoolean broken = new AtomicBoolean(true);
 
-    private ObjectNode status(String name) {
+    private ConnectorRow status(String name) {
         return ConnectorOperations.status(call, tenant.document(name));
     }
 
-    private ObjectNode awaitField(String name, String field, Object value) {
-        AtomicReference<ObjectNode> last = new AtomicReference<>();
+    private ConnectorRow awaitField(String name, String field, Object value) {
+        AtomicReference<ConnectorRow> last = new AtomicReference<>();
         await(
                 field + " " + value,
                 () ->
-                        last.updateAndGet(_ -> status(name))
+                        Json.tree(last.updateAndGet(_ -> status(name)))
                                 .path(field)
                                 .asText()
                                 .equals(value.toString()));
@@ -99,7 +99,7 @@ class OperatorTest extends WithWorkers {
     @Test
     void theStatusNamesItsWorkersAndOutlivesThem() {
         connect("workers: {zone: a}");
-        assertThat(status("c").path("waitsFor").asText())
+        assertThat(status("c").waitsFor())
                 .endsWith("hadron worker run -n " + tenant.name() + " --label zone=a");
         awaitFindings("halted-connector");
         connect("");
@@ -107,20 +107,17 @@ class OperatorTest extends WithWorkers {
         await(
                 "the refusal",
                 () ->
-                        status("c")
-                                .path("waitsFor")
-                                .asText()
+                        String.valueOf(status("c").waitsFor())
                                 .matches("Worker bare cannot run it: .*script.*"));
 
         Worker able = worker("able", 2, read -> read.emit("x").done());
-        assertThat(Json.texts(awaitField("c", "records", 1).path("workers")))
-                .containsExactly("able");
+        assertThat(awaitField("c", "records", 1).workers()).containsExactly("able");
         awaitFindings();
         able.close(Duration.ofMinutes(1));
 
-        ObjectNode halted = awaitField("c", "state", "HALTED");
-        assertThat(halted.path("records").asInt()).isOne();
-        assertThat(halted.hasNonNull("lastProgress")).isTrue();
+        ConnectorRow halted = awaitField("c", "state", "HALTED");
+        assertThat(halted.records()).isOne();
+        assertThat(halted.lastProgress()).isNotNull();
         awaitFindings("halted-connector");
     }
 
@@ -134,7 +131,7 @@ class OperatorTest extends WithWorkers {
                     gate.await();
                     return read.done();
                 });
-        assertThat(awaitField("c", "state", "RETRYING").path("error").asText()).contains("timeout");
+        assertThat(awaitField("c", "state", "RETRYING").error()).contains("timeout");
         awaitFindings("failing-connector");
         gate.countDown();
         new Waiting(call, WantedState.RUNNING)
@@ -166,7 +163,7 @@ class OperatorTest extends WithWorkers {
                         .failed("down")
                         .event()
                         .deliverAfter(Duration.ofHours(1)));
-        assertThat(status("c").path("error").asText()).isEqualTo("s7: down");
+        assertThat(status("c").error()).isEqualTo("s7: down");
     }
 
     @Test
@@ -176,7 +173,7 @@ class OperatorTest extends WithWorkers {
                 tenant.client().publisher(tenant.document("c").owned(Owned.PARKED))) {
             parked.publish(Task.of("read", "large", new byte[9 << 20]).event());
         }
-        assertThat(awaitField("c", "parked", 1).path("tasks")).isEmpty();
+        assertThat(awaitField("c", "parked", 1).tasks()).isEmpty();
     }
 
     @Test
@@ -197,7 +194,7 @@ class OperatorTest extends WithWorkers {
         awaitField("c", "error", "s0: gone");
         awaitFindings("parked-connector");
         broken.set(false);
-        assertThat(ConnectorOrders.discard(call, tenant.document("c")).path("retried").asInt())
+        assertThat(ConnectorOrders.discard(call, tenant.document("c")).unparked().retried())
                 .isOne();
         awaitOutput("first", "second");
         awaitField("c", "state", "RUNNING");
@@ -212,12 +209,12 @@ class OperatorTest extends WithWorkers {
                 "{kind: Connector, metadata: {name: c}, spec: {source: directory, output: out, config: {path: in, format: csv, poll: 100ms, settle: 0s}}}");
         tenant.worker("w", 2);
         awaitParked();
-        assertThat(awaitField("c", "parked", 1).path("error").asText()).contains("bad.csv", "line");
+        assertThat(awaitField("c", "parked", 1).error()).contains("bad.csv", "line");
         awaitField("c", "records", 1);
 
-        ObjectNode after = ConnectorOrders.discard(call, tenant.document("c"));
-        assertThat(after.path("discarded").asInt()).isOne();
-        assertThat(after.path("parked").asInt()).isZero();
+        ConnectorRow after = ConnectorOrders.discard(call, tenant.document("c"));
+        assertThat(after.unparked().discarded()).isOne();
+        assertThat(after.parked()).isZero();
 
         ConnectorOrders.reset(call, tenant.document("c"), StartAt.first());
         await("the file again", () -> tenant.values("out").size() == 2);
@@ -255,27 +252,25 @@ class OperatorTest extends WithWorkers {
 
     private void steer(Document hook, List<String> posted) {
         assertThat(ConnectorOrders.toAll(call, tenant.name(), ConnectorOrders.PAUSE).json())
-                .extracting(row -> row.path("state").asText())
+                .extracting(row -> row.state().toString())
                 .containsExactly("PAUSED", "PAUSED");
         tenant.apply("{kind: Stream, metadata: {name: lines}, spec: {partitions: 4}}");
         tenant.worker("w", 2);
         ConnectorOrders.resume(call, tenant.document("inbox"));
-        assertThat(awaitField("hook", "lag", 20).path("parked").asInt()).isZero();
-        assertThat(status("hook").path("state").asText())
-                .as("with new partitions")
-                .isEqualTo("PAUSED");
+        assertThat(awaitField("hook", "lag", 20).parked()).isZero();
+        assertThat(status("hook").state().toString()).as("with new partitions").isEqualTo("PAUSED");
         assertThat(tenant.client().admin().group(hook.group()).partitions())
                 .allMatch(partition -> partition.members().isEmpty());
         ConnectorOrders.resume(call, hook);
         awaitField("hook", "parked", 20);
 
-        assertThat(ConnectorOrders.retry(call, hook).path("retried").asInt())
+        assertThat(ConnectorOrders.retry(call, hook).unparked().retried())
                 .as("a retry ends although its records are parked again")
                 .isEqualTo(20);
         awaitField("hook", "parked", 20);
         List<String> places =
                 ConnectorOperations.parked(call, hook.ref(), 100).json().stream()
-                        .map(row -> row.path("id").asText())
+                        .map(row -> row.task().id())
                         .toList();
 
         broken.set(false);
@@ -284,7 +279,7 @@ class OperatorTest extends WithWorkers {
                 Stream.generate(() -> deadline.begin(() -> ConnectorOrders.retry(call, hook)))
                         .limit(3)
                         .toList();
-        assertThat(racing.stream().mapToInt(retry -> retry.get().path("retried").asInt()).sum())
+        assertThat(racing.stream().mapToLong(retry -> retry.get().unparked().retried()).sum())
                 .isEqualTo(20);
         awaitField("hook", "lag", 0);
         var lines = tenant.records("lines");
@@ -320,7 +315,7 @@ class OperatorTest extends WithWorkers {
                         });
         assertThat(paused.notes()).isEmpty();
         assertThat(paused.json())
-                .extracting(row -> row.path("name").asText() + " " + row.path("state").asText())
+                .extracting(row -> row.name() + " " + row.state())
                 .containsExactly("a PAUSED", "reset PAUSED");
         var late =
                 ConnectorOperations.list(
@@ -383,7 +378,7 @@ class OperatorTest extends WithWorkers {
             }
         }
         assertThat(WorkerOperations.list(call, tenant.name(), Duration.ofMinutes(10)))
-                .extracting(row -> row.path("instance").asText() + " " + row.path("state").asText())
+                .extracting(row -> row.instance() + " " + row.state())
                 .containsExactly("3 ALIVE", "1 DEAD", "4 ALIVE", "5 ALIVE");
         assertThat(WorkerOperations.list(call, tenant.name(), Duration.ZERO)).hasSize(3);
         awaitFindings("worker-down");

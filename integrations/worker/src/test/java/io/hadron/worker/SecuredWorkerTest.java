@@ -174,7 +174,7 @@ class SecuredWorkerTest {
                 .asString()
                 .contains(sha256, "job:linecount");
         JobStatus seen = Job.find(viewer, ref).status();
-        assertThat(seen.json().path("state").asText()).isEqualTo("DONE");
+        assertThat(seen.row().state().toString()).isEqualTo("DONE");
         assertForbidden(
                 "jobs", () -> Json.compact(ResultJson.ofJob(seen.streams(), seen.result())));
         assertForbidden("jobs", () -> working.admin().delete(List.of(ref), true));
@@ -196,7 +196,7 @@ class SecuredWorkerTest {
                                 """
                                 {"run": "slow", "source": "stream", "config": {"stream": "questions"}, "keep": "1s"}\
                                 """));
-        await("a running task", () -> job.status().json().at("/tasks/running").asInt() == 1);
+        await("a running task", () -> job.status().row().tasks().running() == 1);
         try {
             job.cancel();
         } catch (HadronException.NotFound e) {
@@ -235,8 +235,7 @@ class SecuredWorkerTest {
                     "the status of " + name,
                     () ->
                             ConnectorOperations.describe(viewer, viewer.ref("Connector", name))
-                                            .path("records")
-                                            .asLong()
+                                            .records()
                                     == 1);
         }
         ConnectorOrders.reset(
@@ -262,27 +261,23 @@ class SecuredWorkerTest {
         Pushes keeper = with("connectors: [pay]");
         Pushes author = with("connectors: [pay], consume: [wages]");
         Document sink = ConnectorOperations.find(keeper, keeper.ref("Connector", "pay"));
-        await(
-                "the parking",
-                () -> ConnectorOperations.status(operator, sink).path("parked").asLong() == 1);
+        await("the parking", () -> ConnectorOperations.status(operator, sink).parked() == 1);
 
-        assertThat(ConnectorOrders.pause(operator, sink).path("state").asText())
-                .isEqualTo("PAUSED");
+        assertThat(ConnectorOrders.pause(operator, sink).state().toString()).isEqualTo("PAUSED");
         assertForbidden("connectors", () -> ConnectorOrders.resume(working, sink));
         assertForbidden("connectors", () -> ConnectorOrders.retry(operator, sink));
         assertForbidden("consume", () -> ConnectorOperations.parked(keeper, sink.ref(), 1));
         assertForbidden("consume", () -> ConnectorOrders.reset(keeper, sink, StartAt.first()));
-        assertThat(ConnectorOrders.retry(author, sink).path("retried").asLong()).isOne();
+        assertThat(ConnectorOrders.retry(author, sink).unparked().retried()).isOne();
         ConnectorOrders.reset(author, sink, StartAt.latest());
-        assertThat(ConnectorOrders.resume(keeper, sink).path("state").asText())
-                .isNotEqualTo("PAUSED");
+        assertThat(ConnectorOrders.resume(keeper, sink).state().toString()).isNotEqualTo("PAUSED");
         keeper.admin().delete(List.of(sink.ref()), true);
 
         apply(
                 "{kind: Connector, metadata: {name: pay}, spec: {sink: refuse, input: wages, workers: {name: none}}}");
         Document nothingParked = ConnectorOperations.find(keeper, sink.ref());
         assertForbidden("connectors", () -> ConnectorOrders.retry(operator, nothingParked));
-        assertThat(ConnectorOrders.retry(author, nothingParked).path("retried").asLong()).isZero();
+        assertThat(ConnectorOrders.retry(author, nothingParked).unparked().retried()).isZero();
         keeper.admin().delete(List.of(sink.ref()), true);
     }
 

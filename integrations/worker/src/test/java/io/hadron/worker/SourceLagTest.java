@@ -1,6 +1,7 @@
 package io.hadron.worker;
 
 import io.hadron.operations.Call;
+import io.hadron.operations.Json;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Emitter;
@@ -82,7 +83,7 @@ class SourceLagTest extends WithWorkers {
         TestCluster.await(
                 field + " " + value,
                 () ->
-                        ConnectorOperations.status(call, tenant.document("c"))
+                        Json.tree(ConnectorOperations.status(call, tenant.document("c")))
                                 .path(field)
                                 .asText()
                                 .matches(value));

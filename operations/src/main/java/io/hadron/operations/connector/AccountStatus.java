@@ -1,26 +1,66 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.core.model.Kind;
+import io.hadron.operations.Absent;
 import io.hadron.operations.Call;
-import io.hadron.operations.Json;
+import io.hadron.operations.OneOf;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Documents;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.worker.Heard;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The connection of an Account and the use of its rate, as its connectors and jobs report them. */
-public final class AccountStatus {
-    private AccountStatus() {}
+/**
+ * The connection of an Account and the use of its rate, as its connectors and jobs report them.
+ *
+ * @param connection whether the other system takes its calls
+ * @param error of the first user that fails
+ * @param callsPerSecond of all users, over the last ten seconds
+ * @param rateUsedPercent the used share of its rate; null if it has no rate
+ * @param users its connectors, and its jobs that workers report
+ */
+public record AccountStatus(
+        Connection connection,
+        @Nullable String error,
+        double callsPerSecond,
+        @Nullable Long rateUsedPercent,
+        List<User> users) {
 
-    public static ObjectNode of(Call call, Document account) {
+    /** FAILING = a user has an error; UNTRIED = no user that runs has made a call. */
+    public enum Connection {
+        FAILING,
+        WORKING,
+        UNTRIED
+    }
+
+    /**
+     * A connector or a job that uses an Account.
+     *
+     * @param kind the kind of its document
+     * @param name its name in the namespace
+     * @param state only for a connector
+     * @param error its present failure
+     * @param calls since its workers started
+     * @param callsPerSecond over the last ten seconds
+     * @param throttledMs how long rate limits have held it back
+     */
+    public record User(
+            @OneOf({"Connector", "Job"}) String kind,
+            String name,
+            @Absent @Nullable ConnectorState state,
+            @Nullable String error,
+            long calls,
+            double callsPerSecond,
+            long throttledMs) {}
+
+    public static AccountStatus of(Call call, Document account) {
         List<Heard> live =
                 ConnectorOperations.workers(call, account.namespace()).stream()
                         .filter(Heard::isAlive)
                         .toList();
-        List<ObjectNode> users =
+        List<User> users =
                 new Documents(call.admin(), account.namespace())
                         .all().stream()
                                 .filter(each -> account.name().equals(each.spec().account()))
@@ -29,59 +69,49 @@ public final class AccountStatus {
                                                 || work(each, live).findAny().isPresent())
                                 .map(each -> user(call, each, live))
                                 .toList();
-        double used =
-                users.stream().mapToDouble(user -> user.path("callsPerSecond").asDouble()).sum();
+        double used = users.stream().mapToDouble(User::callsPerSecond).sum();
         double rate = account.spec().rate();
-        ObjectNode status =
-                Json.object()
-                        .put("connection", connection(users))
-                        .put(
-                                "error",
-                                users.stream()
-                                        .filter(AccountStatus::fails)
-                                        .map(user -> user.path("error").asText())
-                                        .findFirst()
-                                        .orElse(null))
-                        .put("callsPerSecond", rounded(used))
-                        .put(
-                                "rateUsedPercent",
-                                rate > 0 ? Long.valueOf(Math.round(100 * used / rate)) : null);
-        status.putArray("users").addAll(users);
-        return status;
+        return new AccountStatus(
+                connectionOf(users),
+                users.stream()
+                        .filter(AccountStatus::fails)
+                        .map(User::error)
+                        .findFirst()
+                        .orElse(null),
+                rounded(used),
+                rate > 0 ? Math.round(100 * used / rate) : null,
+                users);
     }
 
-    static String connection(List<ObjectNode> users) {
+    static Connection connectionOf(List<User> users) {
         if (users.stream().anyMatch(AccountStatus::fails)) {
-            return "FAILING";
+            return Connection.FAILING;
         }
         // A pause hides the error of a connector, so its calls may all have failed.
         return users.stream()
-                        .filter(user -> !user.path("state").asText().equals("PAUSED"))
-                        .anyMatch(user -> user.path("calls").asLong() > 0)
-                ? "WORKING"
-                : "UNTRIED";
+                        .filter(user -> user.state() != ConnectorState.PAUSED)
+                        .anyMatch(user -> user.calls() > 0)
+                ? Connection.WORKING
+                : Connection.UNTRIED;
     }
 
-    private static boolean fails(ObjectNode user) {
-        return user.hasNonNull("error");
+    private static boolean fails(User user) {
+        return user.error() != null;
     }
 
-    private static ObjectNode user(Call call, Document user, List<Heard> live) {
-        ObjectNode row = Json.object().put("kind", user.kind().text()).put("name", user.name());
-        if (user.kind() == Kind.CONNECTOR) {
-            row.setAll(
-                    new ConnectorStatus(user, new Queues(call, user).read(1), live)
-                            .json()
-                            .retain("state", "error"));
-        } else {
-            row.put(
-                    "error",
-                    work(user, live)
-                            .map(Report.Work::error)
-                            .filter(error -> !error.isEmpty())
-                            .findFirst()
-                            .orElse(null));
-        }
+    private static User user(Call call, Document user, List<Heard> live) {
+        ConnectorRow connector =
+                user.kind() == Kind.CONNECTOR
+                        ? new ConnectorStatus(user, new Queues(call, user).read(1), live).row(null)
+                        : null;
+        String error =
+                connector != null
+                        ? connector.error()
+                        : work(user, live)
+                                .map(Report.Work::error)
+                                .filter(text -> !text.isEmpty())
+                                .findFirst()
+                                .orElse(null);
         double perSecond =
                 live.stream()
                         .filter(worker -> worker.spanMs() > 0)
@@ -93,11 +123,14 @@ public final class AccountStatus {
                                                         - calls(user, worker.earlier()))
                                         / worker.spanMs())
                         .sum();
-        return row.put(
-                        "calls",
-                        live.stream().mapToLong(worker -> calls(user, worker.report())).sum())
-                .put("callsPerSecond", rounded(perSecond))
-                .put("throttledMs", work(user, live).mapToLong(Report.Work::throttledMs).sum());
+        return new User(
+                user.kind().text(),
+                user.name(),
+                connector == null ? null : connector.state(),
+                error,
+                live.stream().mapToLong(worker -> calls(user, worker.report())).sum(),
+                rounded(perSecond),
+                work(user, live).mapToLong(Report.Work::throttledMs).sum());
     }
 
     private static Stream<Report.Work> work(Document user, List<Heard> live) {

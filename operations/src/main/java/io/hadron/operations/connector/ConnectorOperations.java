@@ -1,6 +1,5 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
@@ -30,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Shows connectors. No function needs a live worker. */
 public final class ConnectorOperations {
@@ -49,21 +49,29 @@ public final class ConnectorOperations {
         return connector;
     }
 
-    public static ObjectNode describe(Call call, ObjectRef ref) {
+    public static ConnectorRow describe(Call call, ObjectRef ref) {
+        return describe(call, ref, null);
+    }
+
+    static ConnectorRow describe(Call call, ObjectRef ref, @Nullable Unparked unparked) {
         try {
-            return status(call, find(call, ref));
+            return status(call, find(call, ref), unparked);
         } catch (HadronException.NotFound replaced) {
             // A reset has given it new streams meanwhile.
-            return status(call, find(call, ref));
+            return status(call, find(call, ref), unparked);
         }
     }
 
-    public static ObjectNode status(Call call, Document connector) {
+    public static ConnectorRow status(Call call, Document connector) {
+        return status(call, connector, null);
+    }
+
+    static ConnectorRow status(Call call, Document connector, @Nullable Unparked unparked) {
         return new ConnectorStatus(
                         connector,
                         new Queues(call, connector).read(PARKED_IN_DETAIL),
                         workers(call, connector.namespace()))
-                .json();
+                .row(unparked);
     }
 
     static List<Heard> workers(Call call, String namespace) {
@@ -71,33 +79,37 @@ public final class ConnectorOperations {
     }
 
     /** Lists the connectors of a namespace; empty = of all. */
-    public static Report<List<ObjectNode>> list(Call call, String namespace) {
+    public static Report<List<ConnectorRow>> list(Call call, String namespace) {
         return list(call, namespace, Deadline.after(call.timeout()), _ -> {});
     }
 
     /** Connectors that are not read by the deadline become notes. */
-    public static Report<List<ObjectNode>> list(
+    public static Report<List<ConnectorRow>> list(
             Call call, String namespace, Deadline deadline, Consumer<String> progress) {
         Sweep sweep = new Sweep(call, progress);
-        return sweep.report(read(call, all(call, namespace), sweep, deadline));
+        return sweep.report(read(call, all(call, namespace), sweep, deadline, Map.of()));
     }
 
-    static List<ObjectNode> read(
-            Call call, List<Document> connectors, Sweep sweep, Deadline deadline) {
+    static List<ConnectorRow> read(
+            Call call,
+            List<Document> connectors,
+            Sweep sweep,
+            Deadline deadline,
+            Map<String, Unparked> unparked) {
         Map<String, List<Heard>> workers = new ConcurrentHashMap<>();
         NotingCall noting = new NotingCall(call);
-        Function<Document, ObjectNode> read =
+        Function<Document, ConnectorRow> read =
                 connector ->
                         new ConnectorStatus(
                                         connector,
                                         new Queues(noting, connector).read(PARKED_IN_LISTS),
                                         workers.computeIfAbsent(
                                                 connector.namespace(), own -> workers(call, own)))
-                                .json();
+                                .row(unparked.get(connector.name()));
 
         Iterator<Document> unasked = connectors.iterator();
-        Deque<Supplier<ObjectNode>> begun = new ArrayDeque<>();
-        List<ObjectNode> rows =
+        Deque<Supplier<ConnectorRow>> begun = new ArrayDeque<>();
+        List<ConnectorRow> rows =
                 sweep.each(
                         connectors,
                         _ -> {
@@ -115,7 +127,7 @@ public final class ConnectorOperations {
         return rows;
     }
 
-    private static ObjectNode late() {
+    private static ConnectorRow late() {
         throw new OperationFailure(
                 FailureKind.UNAVAILABLE,
                 "the time has ended before its turn",
@@ -132,7 +144,7 @@ public final class ConnectorOperations {
     }
 
     /** Lists the oldest parked tasks or records. */
-    public static Report<List<ObjectNode>> parked(Call call, ObjectRef ref, int limit) {
+    public static Report<List<ParkedTask>> parked(Call call, ObjectRef ref, int limit) {
         if (limit < 1) {
             throw OperationFailure.usage(
                     "--limit " + limit + " is out of range", "for instance --limit 100");
@@ -141,18 +153,15 @@ public final class ConnectorOperations {
         refuseStage(connector);
         Queues queues = new Queues(call, connector);
         GroupInfo group = queues.group(Owned.PARKED);
-        List<ObjectNode> rows = new ArrayList<>();
+        List<ParkedTask> rows = new ArrayList<>();
         queues.parked(
                 group,
                 limit,
                 message ->
                         rows.add(
-                                TaskRow.parked(connector, message)
-                                        .json()
-                                        .put(
-                                                "parkedAt",
-                                                Instant.ofEpochMilli(message.timestamp())
-                                                        .toString())));
+                                new ParkedTask(
+                                        TaskRow.parked(connector, message).shown(),
+                                        Instant.ofEpochMilli(message.timestamp()))));
         return Report.of(rows)
                 .withNoteIf(
                         group.lag() > limit,

@@ -1,6 +1,5 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.SeekOptions;
@@ -9,7 +8,6 @@ import io.hadron.core.model.Names;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
@@ -19,7 +17,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -29,23 +28,23 @@ public final class ConnectorOrders {
     /** An order that can go to one connector or to all. */
     @FunctionalInterface
     public interface Order {
-        /** Returns the fields that the order adds to the status. */
-        ObjectNode act(Call call, Document connector);
+        /** Returns the parked work that the order has moved, if it is such an order. */
+        Optional<Unparked> act(Call call, Document connector);
 
         /** Waits until the workers have obeyed. */
         default void settle(Call call, Document connector, Deadline deadline) {}
 
         /** Acts, and returns the new status. */
-        default ObjectNode give(Call call, Document connector) {
-            ObjectNode added = act(call, connector);
+        default ConnectorRow give(Call call, Document connector) {
+            Unparked moved = act(call, connector).orElse(null);
             settle(call, connector, Deadline.after(SETTLING));
-            return ConnectorOperations.status(call, connector).setAll(added);
+            return ConnectorOperations.status(call, connector, moved);
         }
     }
 
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
-    public static final Order DESCRIBE = (_, _) -> Json.object();
+    public static final Order DESCRIBE = (_, _) -> Optional.empty();
     public static final Order PAUSE = new Pause();
     public static final Order RESUME =
             (call, connector) ->
@@ -56,7 +55,7 @@ public final class ConnectorOrders {
         private static final Duration LOOK = Duration.ofMillis(50);
 
         @Override
-        public ObjectNode act(Call call, Document connector) {
+        public Optional<Unparked> act(Call call, Document connector) {
             return steer(call, connector, call.admin()::pause, groups(connector));
         }
 
@@ -83,37 +82,37 @@ public final class ConnectorOrders {
      * Gives an order to each connector of one namespace. Statuses are slow, so they are read
      * afterwards.
      */
-    public static Report<List<ObjectNode>> toAll(Call call, String namespace, Order order) {
+    public static Report<List<ConnectorRow>> toAll(Call call, String namespace, Order order) {
         ObjectNames.check("namespace", namespace, Names.namespaceProblem(namespace));
         List<Document> all = ConnectorOperations.all(call, namespace);
-        Map<String, ObjectNode> added = new HashMap<>();
-        Function<Document, ObjectNode> act =
-                connector ->
-                        added.computeIfAbsent(connector.name(), _ -> order.act(call, connector));
+        Map<String, Unparked> moved = new HashMap<>();
+        Function<Document, String> act =
+                connector -> {
+                    order.act(call, connector).ifPresent(work -> moved.put(connector.name(), work));
+                    return connector.name();
+                };
         Sweep sweep = new Sweep(call, call::say);
-        sweep.each(all, act, act);
-        List<Document> reached =
-                all.stream().filter(each -> added.containsKey(each.name())).toList();
+        Set<String> names = Set.copyOf(sweep.each(all, act, act));
+        List<Document> reached = all.stream().filter(each -> names.contains(each.name())).toList();
         Deadline settled = Deadline.after(SETTLING);
-        Function<Document, ObjectNode> settle =
+        Function<Document, Document> settle =
                 connector -> {
                     order.settle(call, connector, settled);
-                    return Json.object();
+                    return connector;
                 };
         sweep.each(reached, settle, settle);
-        List<ObjectNode> rows =
-                ConnectorOperations.read(call, reached, sweep, Deadline.after(call.timeout()));
-        rows.forEach(
-                row -> row.setAll(Objects.requireNonNull(added.get(row.path("name").asText()))));
+        List<ConnectorRow> rows =
+                ConnectorOperations.read(
+                        call, reached, sweep, Deadline.after(call.timeout()), moved);
         return sweep.report(rows)
                 .withNoteIf(all.isEmpty(), "The namespace " + namespace + " has no connectors.");
     }
 
-    public static ObjectNode pause(Call call, Document connector) {
+    public static ConnectorRow pause(Call call, Document connector) {
         return PAUSE.give(call, connector);
     }
 
-    public static ObjectNode resume(Call call, Document connector) {
+    public static ConnectorRow resume(Call call, Document connector) {
         return RESUME.give(call, connector);
     }
 
@@ -122,42 +121,42 @@ public final class ConnectorOrders {
         return Stream.of(connector.owned(Owned.TASKS), connector.group()).distinct().toList();
     }
 
-    private static ObjectNode steer(
+    private static Optional<Unparked> steer(
             Call call, Document connector, Function<String, GroupInfo> order, List<String> groups) {
         groups.stream().map(order).forEachOrdered(new Queues(call, connector)::complete);
-        return Json.object();
+        return Optional.empty();
     }
 
     /** Runs the parked tasks from their checkpoints, and sends the parked records again. */
-    public static ObjectNode retry(Call call, Document connector) {
+    public static ConnectorRow retry(Call call, Document connector) {
         return RETRY.give(call, connector);
     }
 
-    private static ObjectNode unpark(Call call, Document connector) {
-        ObjectNode moved = new Unparking(call, connector, Unparking.Purpose.RETRY).run();
+    private static Optional<Unparked> unpark(Call call, Document connector) {
+        Unparked moved = new Unparking(call, connector, Unparking.Purpose.RETRY).run();
         if (connector.spec().stage() != null) {
             call.say(
                     connector.name()
                             + " handles a stage. Its parked instances need: hadron pipeline retry");
         }
-        return moved;
+        return Optional.of(moved);
     }
 
     /**
      * Drops the parked files and records. Tasks that the connector cannot do without are retried.
      */
-    public static ObjectNode discard(Call call, Document connector) {
+    public static ConnectorRow discard(Call call, Document connector) {
         ConnectorOperations.refuseStage(connector);
-        ObjectNode moved = new Unparking(call, connector, Unparking.Purpose.DISCARD).run();
-        if (moved.path("retried").asLong() > 0) {
+        Unparked moved = new Unparking(call, connector, Unparking.Purpose.DISCARD).run();
+        if (moved.retried() > 0) {
             call.say(
                     "Tasks that may list the input or follow a shard were retried instead. Only a reset drops them.");
         }
-        return ConnectorOperations.status(call, connector).setAll(moved);
+        return ConnectorOperations.status(call, connector, moved);
     }
 
     /** Moves a sink in its input, or starts a source afresh. */
-    public static ObjectNode reset(Call call, Document connector, StartAt start) {
+    public static ConnectorRow reset(Call call, Document connector, StartAt start) {
         ConnectorOperations.refuseStage(connector);
         if (start instanceof StartAt.Offset) {
             throw OperationFailure.usage(

@@ -1,9 +1,8 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.core.model.SourceCheck;
+import io.hadron.core.model.WorkSpec;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.worker.Heard;
@@ -16,21 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Joins the stored figures of a connector with the workers' reports. It does no I/O. */
 final class ConnectorStatus {
-    /** The first state that applies wins. */
-    enum State {
-        FOLLOWING,
-        PAUSED,
-        HALTED,
-        PARKED,
-        RETRYING,
-        RUNNING
-    }
 
     private static final long LONG_TURN_MS = 30_000;
     private static final List<String> MEASURED = List.of("kafka", "kinesis", "sqs", "rabbitmq");
+
+    private record Lag(long records, @Nullable Long ms, @Nullable String error) {}
 
     private final Document connector;
     private final Stored stored;
@@ -74,27 +67,27 @@ final class ConnectorStatus {
         return matching.stream().flatMap(worker -> work(connector, worker.report()));
     }
 
-    State state() {
+    ConnectorState state() {
         if (connector.spec().mirror() != null) {
-            return State.FOLLOWING;
+            return ConnectorState.FOLLOWING;
         }
         if (stored.paused()) {
-            return State.PAUSED;
+            return ConnectorState.PAUSED;
         }
         if (able.isEmpty()) {
-            return State.HALTED;
+            return ConnectorState.HALTED;
         }
         if (stored.counts().parked() > 0 || reported(Report.Health.PARKED).isPresent()) {
-            return State.PARKED;
+            return ConnectorState.PARKED;
         }
-        return failure().isPresent() ? State.RETRYING : State.RUNNING;
+        return failure().isPresent() ? ConnectorState.RETRYING : ConnectorState.RUNNING;
     }
 
     private Optional<String> reported(Report.Health health) {
         return work().filter(work -> work.health() == health).map(Report.Work::error).findFirst();
     }
 
-    private Optional<String> ofTasks(TaskRow.Phase phase) {
+    private Optional<String> ofTasks(ConnectorTask.Phase phase) {
         return tasks.stream()
                 .filter(task -> task.phase() == phase)
                 .map(TaskRow::namedError)
@@ -102,14 +95,14 @@ final class ConnectorStatus {
     }
 
     private Optional<String> failure() {
-        return ofTasks(TaskRow.Phase.RETRYING).or(() -> reported(Report.Health.RETRYING));
+        return ofTasks(ConnectorTask.Phase.RETRYING).or(() -> reported(Report.Health.RETRYING));
     }
 
     private Optional<String> error() {
         return reported(Report.Health.REFUSED)
                 .filter(_ -> able.isEmpty())
                 .or(() -> reported(Report.Health.PARKED))
-                .or(() -> ofTasks(TaskRow.Phase.PARKED))
+                .or(() -> ofTasks(ConnectorTask.Phase.PARKED))
                 .or(this::failure);
     }
 
@@ -212,13 +205,7 @@ final class ConnectorStatus {
         return "hadron connector " + verb + " " + connector.namespace() + "/" + connector.name();
     }
 
-    ObjectNode json() {
-        ObjectNode node =
-                Json.object()
-                        .put("namespace", connector.namespace())
-                        .put("name", connector.name())
-                        .put("state", state().name());
-        able.stream().map(Heard::name).forEach(node.putArray("workers")::add);
+    ConnectorRow row(@Nullable Unparked unparked) {
         // Only workers count for listeners and the outbox, and a new leader restarts a group's
         // count.
         long records =
@@ -226,34 +213,43 @@ final class ConnectorStatus {
         long lastMs =
                 work().mapToLong(Report.Work::lastProgressMs)
                         .reduce(stored.lastProgressMs(), Math::max);
-        node.put("records", records)
-                .put("lag", stored.counts().lag())
-                .put("parked", stored.counts().parked())
-                .put("lastProgress", lastMs == 0 ? null : Instant.ofEpochMilli(lastMs).toString())
-                .put("throttledMs", work().mapToLong(Report.Work::throttledMs).sum())
-                .put("error", error().orElse(null));
-        addUnread(node);
-        tasks.stream().map(TaskRow::json).forEach(node.putArray("tasks")::add);
-        node.put("waitsFor", TaskRow.orNull(waitsFor()))
-                .put("skipped", stored.skipped())
-                .put(
-                        "note",
-                        work().map(Report.Work::note)
-                                .filter(note -> !note.isEmpty())
-                                .findFirst()
-                                .orElse(null));
         Map<String, Long> counters = new TreeMap<>();
         work().forEach(work ->
                 work.counters().forEach((name, count) -> counters.merge(name, count, Long::sum)));
-        counters.forEach(node.putObject("counters")::put);
-        for (String field : List.of("source", "sink", "stage", "input", "output", "account")) {
-            node.put(field, connector.spec().get(field));
-        }
-        return node;
+        Lag lag = lag();
+        WorkSpec spec = connector.spec();
+        return new ConnectorRow(
+                connector.namespace(),
+                connector.name(),
+                state(),
+                able.stream().map(Heard::name).toList(),
+                records,
+                lag.records(),
+                stored.counts().parked(),
+                lastMs == 0 ? null : Instant.ofEpochMilli(lastMs),
+                work().mapToLong(Report.Work::throttledMs).sum(),
+                error().orElse(null),
+                lag.error(),
+                lag.ms(),
+                tasks.stream().map(TaskRow::shown).toList(),
+                TaskRow.orNull(waitsFor()),
+                stored.skipped(),
+                work().map(Report.Work::note)
+                        .filter(note -> !note.isEmpty())
+                        .findFirst()
+                        .orElse(null),
+                counters,
+                spec.get("source"),
+                spec.get("sink"),
+                spec.get("stage"),
+                spec.get("input"),
+                spec.get("output"),
+                spec.get("account"),
+                unparked);
     }
 
     /** Each worker measures the whole input, so the newest good measurement counts. */
-    private void addUnread(ObjectNode node) {
+    private Lag lag() {
         record Measured(Report.Unread unread, long ageMs) {}
         Optional<Report.Unread> best =
                 able.stream()
@@ -270,16 +266,15 @@ final class ConnectorStatus {
                                         .thenComparingLong(Measured::ageMs))
                         .map(Measured::unread);
         if (best.isEmpty()) {
-            if (MEASURED.stream().anyMatch(connector.spec()::hasSource)) {
-                node.put("lagError", "No live worker has measured the input.");
-            }
-        } else if (!best.get().error().isEmpty()) {
-            node.put("lagError", best.get().error());
-        } else {
-            node.put("lag", best.get().records());
-            if (best.get().waitedMs() >= 0) {
-                node.put("lagMs", best.get().waitedMs());
-            }
+            boolean measured = MEASURED.stream().anyMatch(connector.spec()::hasSource);
+            return new Lag(
+                    stored.counts().lag(),
+                    null,
+                    measured ? "No live worker has measured the input." : null);
         }
+        Report.Unread unread = best.get();
+        return unread.error().isEmpty()
+                ? new Lag(unread.records(), unread.waitedMs() < 0 ? null : unread.waitedMs(), null)
+                : new Lag(stored.counts().lag(), null, unread.error());
     }
 }

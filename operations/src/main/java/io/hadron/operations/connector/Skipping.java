@@ -1,6 +1,5 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.core.model.Owned;
@@ -11,7 +10,9 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.work.Document;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The order that lets a source pass one bad record. */
 public final class Skipping {
@@ -37,14 +38,9 @@ public final class Skipping {
      * @param mark empty = the only bad record in the status
      * @param deadLetter empty = drop the record
      */
-    public static ObjectNode skip(Call call, Document connector, String mark, String deadLetter) {
+    public static ConnectorRow skip(Call call, Document connector, String mark, String deadLetter) {
         requireSource(connector);
-        List<String> shown =
-                ADVICE.matcher(ConnectorOperations.status(call, connector).toString())
-                        .results()
-                        .map(found -> found.group(1))
-                        .distinct()
-                        .toList();
+        List<String> shown = marks(ConnectorOperations.status(call, connector));
         if (mark.isEmpty() ? shown.size() != 1 : !mark.matches(Skips.MARK)) {
             throw OperationFailure.usage(
                     !mark.isEmpty()
@@ -71,8 +67,20 @@ public final class Skipping {
                             + skip.mark()
                             + ". It is skipped if it comes again.");
         }
-        ObjectNode moved = new Unparking(call, connector, Unparking.Purpose.SKIP).run();
-        return ConnectorOperations.describe(call, connector.ref()).setAll(moved);
+        Unparked moved = new Unparking(call, connector, Unparking.Purpose.SKIP).run();
+        return ConnectorOperations.describe(call, connector.ref(), moved);
+    }
+
+    /** Workers store an error as text, so only the text has the mark. */
+    private static List<String> marks(ConnectorRow status) {
+        return Stream.concat(
+                        Stream.of(status.error(), status.waitsFor(), status.note()),
+                        status.tasks().stream().map(ConnectorTask::error))
+                .filter(Objects::nonNull)
+                .flatMap(text -> ADVICE.matcher(text).results())
+                .map(found -> found.group(1))
+                .distinct()
+                .toList();
     }
 
     private static void requireSource(Document connector) {

@@ -1,6 +1,5 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.core.model.Kind;
 import io.hadron.operations.Call;
@@ -40,11 +39,9 @@ final class Sweep {
      *
      * @param again the action for a connector that is reset or replaced meanwhile
      */
-    List<ObjectNode> each(
-            List<Document> connectors,
-            Function<Document, ObjectNode> action,
-            Function<Document, ObjectNode> again) {
-        List<ObjectNode> rows = new ArrayList<>();
+    <T> List<T> each(
+            List<Document> connectors, Function<Document, T> action, Function<Document, T> again) {
+        List<T> rows = new ArrayList<>();
         Deadline quiet = Deadline.after(QUIET);
         for (Document connector : connectors) {
             if (quiet.isOver()) {
@@ -65,10 +62,8 @@ final class Sweep {
         return rows;
     }
 
-    private Optional<ObjectNode> one(
-            Document connector,
-            Function<Document, ObjectNode> action,
-            Function<Document, ObjectNode> again) {
+    private <T> Optional<T> one(
+            Document connector, Function<Document, T> action, Function<Document, T> again) {
         try {
             return Optional.of(action.apply(connector));
         } catch (HadronException.NotFound gone) {
@@ -79,7 +74,7 @@ final class Sweep {
         }
     }
 
-    Report<List<ObjectNode>> report(List<ObjectNode> rows) {
+    Report<List<ConnectorRow>> report(List<ConnectorRow> rows) {
         return new Report<>(rows, notes, shortfall, null);
     }
 }

@@ -1,9 +1,8 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
 import io.hadron.core.model.Owned;
-import io.hadron.operations.Json;
+import io.hadron.operations.connector.ConnectorTask.Phase;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.work.Task;
@@ -16,13 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A task or a parked record in a status. Empty texts stand for none. */
 record TaskRow(String id, Phase phase, String worker, String checkpoint, String error) {
-    /** The worst comes first. */
-    enum Phase {
-        PARKED,
-        RETRYING,
-        RUNNING,
-        WAITING
-    }
 
     static TaskRow running(String worker, Report.Running task) {
         return new TaskRow(
@@ -97,13 +89,8 @@ record TaskRow(String id, Phase phase, String worker, String checkpoint, String 
         return error.contains(name) || id.equals(Queues.PLANNER) ? error : name + ": " + error;
     }
 
-    ObjectNode json() {
-        return Json.object()
-                .put("id", id)
-                .put("state", phase.name())
-                .put("worker", orNull(worker))
-                .put("checkpoint", orNull(checkpoint))
-                .put("error", orNull(error));
+    ConnectorTask shown() {
+        return new ConnectorTask(id, phase, orNull(worker), orNull(checkpoint), orNull(error));
     }
 
     static @Nullable String orNull(String text) {

@@ -1,6 +1,5 @@
 package io.hadron.operations.connector;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.Event;
@@ -13,7 +12,6 @@ import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Task;
@@ -54,7 +52,7 @@ final class Unparking {
     }
 
     /** Messages that are parked meanwhile stay, or a lasting cause would make this endless. */
-    ObjectNode run() {
+    Unparked run() {
         GroupInfo group = queues.group(Owned.PARKED);
         long end = group.partitions().getFirst().offsets().committedEnd();
         String parked = connector.owned(Owned.PARKED);
@@ -73,7 +71,7 @@ final class Unparking {
         } catch (HadronException e) {
             throw HadronException.of(e.fault().during("unparking, after " + done()), e);
         }
-        return Json.object().put("retried", retried).put("discarded", discarded);
+        return new Unparked(retried, discarded);
     }
 
     private int window() {

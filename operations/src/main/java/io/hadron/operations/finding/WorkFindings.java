@@ -1,6 +1,5 @@
 package io.hadron.operations.finding;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.model.Owned;
@@ -10,14 +9,19 @@ import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.connector.ConnectorRow;
+import io.hadron.operations.connector.ConnectorState;
 import io.hadron.operations.finding.Finding.Kind;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobStatus;
 import io.hadron.operations.work.Documents;
 import io.hadron.operations.worker.WorkerOperations;
+import io.hadron.operations.worker.WorkerRow;
+import io.hadron.operations.worker.WorkerState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -35,11 +39,10 @@ final class WorkFindings {
 
     static List<Finding> ofWorkers(Call call, String namespace) {
         List<Finding> found = new ArrayList<>();
-        for (ObjectNode worker : visibleWorkers(call, namespace)) {
-            String name = nameOf(worker);
-            String state = worker.path("state").asText();
-            String list = "hadron worker list -n " + worker.path("namespace").asText();
-            if (state.equals("DEAD") && !worker.path("stopped").asBoolean()) {
+        for (WorkerRow worker : visibleWorkers(call, namespace)) {
+            String name = worker.namespace() + "/" + worker.name();
+            String list = "hadron worker list -n " + worker.namespace();
+            if (worker.state() == WorkerState.DEAD && !worker.stopped()) {
                 found.add(
                         Kind.WORKER_DOWN
                                 .at(
@@ -47,12 +50,12 @@ final class WorkFindings {
                                         "The worker "
                                                 + name
                                                 + " has been silent for "
-                                                + Figures.age(worker.path("silentMs").asLong())
+                                                + Figures.age(worker.silentMs())
                                                 + ".")
                                 .advise(
                                         "Read its log, and start it again. Matching workers take over its work.",
                                         list));
-            } else if (state.equals("LOW_MEMORY")) {
+            } else if (worker.state() == WorkerState.LOW_MEMORY) {
                 found.add(
                         Kind.LOW_MEMORY
                                 .at(
@@ -67,14 +70,14 @@ final class WorkFindings {
     }
 
     /** A search without a kind is filtered. A refusal for each poll would fill the audit trail. */
-    private static List<ObjectNode> visibleWorkers(Call call, String namespace) {
+    private static List<WorkerRow> visibleWorkers(Call call, String namespace) {
         return call.admin().get("", namespace, Owned.REPORTS).isEmpty()
                 ? List.of()
                 : WorkerOperations.list(call, namespace, DEAD_SHOWN);
     }
 
     static List<Finding> ofConnectors(Call call, String namespace, Deadline deadline) {
-        Report<List<ObjectNode>> connectors =
+        Report<List<ConnectorRow>> connectors =
                 ConnectorOperations.list(call, namespace, deadline, _ -> {});
         List<Finding> found = new ArrayList<>();
         List<String> unread = connectors.notes();
@@ -85,23 +88,18 @@ final class WorkFindings {
                             Finding.counted(unread.size(), "connector"),
                             unread.getFirst()));
         }
-        for (ObjectNode connector : connectors.json()) {
+        for (ConnectorRow connector : connectors.json()) {
             add(found, connector);
-            if (connector.path("skipped").asLong() > 0) {
+            if (connector.skipped() > 0) {
                 addTombstones(found, call, connector);
             }
         }
         return found;
     }
 
-    private static void addTombstones(List<Finding> found, Call call, ObjectNode status) {
-        String name = nameOf(status);
-        for (ObjectInfo sink :
-                call.admin()
-                        .get(
-                                "Connector",
-                                status.path("namespace").asText(),
-                                status.path("name").asText())) {
+    private static void addTombstones(List<Finding> found, Call call, ConnectorRow status) {
+        String name = status.namespace() + "/" + status.name();
+        for (ObjectInfo sink : call.admin().get("Connector", status.namespace(), status.name())) {
             long missed = call.admin().missedTombstones(Documents.of(sink).owned(Owned.INPUT));
             TombstoneFindings.of(
                             "Connector/" + name,
@@ -112,45 +110,44 @@ final class WorkFindings {
         }
     }
 
-    static void add(List<Finding> found, ObjectNode status) {
-        String name = nameOf(status);
+    static void add(List<Finding> found, ConnectorRow status) {
+        String name = status.namespace() + "/" + status.name();
         String object = "Connector/" + name;
         String subject = "The connector " + name;
-        String cause = status.hasNonNull("error") ? ": " + status.path("error").asText() : ".";
+        String cause = status.error() != null ? ": " + status.error() : ".";
         String describe = "hadron connector describe " + name;
         Finding trouble =
-                switch (status.path("state").asText()) {
-                    case "HALTED" -> Kind.HALTED_CONNECTOR.at(object, subject + " has no worker.");
+                switch (status.state()) {
+                    case HALTED -> Kind.HALTED_CONNECTOR.at(object, subject + " has no worker.");
                     // The pipeline has the finding for parked instances.
-                    case "PARKED" ->
-                            status.hasNonNull("stage") && !status.hasNonNull("error")
+                    case PARKED ->
+                            status.stage() != null && status.error() == null
                                     ? null
                                     : Kind.PARKED_CONNECTOR
                                             .at(object, subject + " has parked work" + cause)
-                                            .with("count", status.path("parked").asLong());
-                    case "RETRYING" ->
-                            Kind.FAILING_CONNECTOR.at(object, subject + " fails" + cause);
-                    default -> null;
+                                            .with("count", status.parked());
+                    case RETRYING -> Kind.FAILING_CONNECTOR.at(object, subject + " fails" + cause);
+                    case FOLLOWING, PAUSED, RUNNING -> null;
                 };
         if (trouble != null) {
-            found.add(trouble.advise(status.path("waitsFor").asText(), describe));
+            found.add(trouble.advise(String.valueOf(status.waitsFor()), describe));
         }
-        long lagMs = status.path("lagMs").asLong();
-        if (lagMs >= LONG_LAG.toMillis() && !status.path("state").asText().equals("PAUSED")) {
+        long lagMs = Objects.requireNonNullElse(status.lagMs(), 0L);
+        if (lagMs >= LONG_LAG.toMillis() && status.state() != ConnectorState.PAUSED) {
             found.add(
                     Kind.LAGGING_CONNECTOR
                             .at(
                                     object,
                                     subject + " is " + Figures.age(lagMs) + " behind its source.")
                             .advise(
-                                    status.path("waitsFor")
-                                            .asText(
-                                                    "Raise its parallel, or start more workers, before the source's retention deletes unread records."),
+                                    Objects.requireNonNullElse(
+                                            status.waitsFor(),
+                                            "Raise its parallel, or start more workers, before the source's retention deletes unread records."),
                                     describe)
-                            .with("count", status.path("lag").asLong()));
+                            .with("count", status.lag()));
         }
-        long skipped = status.path("skipped").asLong();
-        if (skipped > 0 && status.path("lag").asLong() > 0) {
+        long skipped = status.skipped();
+        if (skipped > 0 && status.lag() > 0) {
             found.add(
                     Kind.SKIPPED_RECORDS
                             .at(
@@ -195,9 +192,5 @@ final class WorkFindings {
             }
         }
         return found;
-    }
-
-    private static String nameOf(ObjectNode row) {
-        return row.path("namespace").asText() + "/" + row.path("name").asText();
     }
 }

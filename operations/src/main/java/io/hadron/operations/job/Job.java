@@ -1,6 +1,5 @@
 package io.hadron.operations.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Publisher;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Kind;
@@ -105,12 +104,12 @@ public final class Job {
     }
 
     /** May be repeated. Reports a CONFLICT if the job has ended in another way. */
-    public Report<ObjectNode> cancel() {
+    public Report<JobRow> cancel() {
         try (Publisher seen = call.client().publisher(streams.job().owned(Owned.SEEN))) {
             seen.publish(JobEnd.cancelled(streams.nowMs()).event());
         }
         JobStatus status = status();
-        Report<ObjectNode> report = Report.of(status.json());
+        Report<JobRow> report = Report.of(status.row());
         return status.state().phase() == JobState.Phase.CANCELLED
                 ? report
                 : report.withFailure(

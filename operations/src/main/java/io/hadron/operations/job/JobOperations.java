@@ -65,20 +65,20 @@ public final class JobOperations {
         return "hadron delete " + ref + " --allow-data-loss";
     }
 
-    public static ObjectNode describe(Call call, ObjectRef ref) {
-        return Job.find(call, ref).status().json();
+    public static JobRow describe(Call call, ObjectRef ref) {
+        return Job.find(call, ref).status().row();
     }
 
     /**
      * Lists the jobs of a namespace, the oldest first; empty = of all. A job that cannot be read
      * gets a note.
      */
-    public static Report<List<ObjectNode>> list(Call call, String namespace) {
+    public static Report<List<JobRow>> list(Call call, String namespace) {
         HadronClient client = call.client();
         Duration timeout = call.timeout();
         List<Document> jobs = new Documents(call.admin(), namespace).list(Kind.JOB);
         var live = new ConcurrentHashMap<String, List<io.hadron.operations.work.Report>>();
-        Function<Document, ObjectNode> read =
+        Function<Document, JobRow> read =
                 job -> {
                     JobStreams streams = new JobStreams(client, job, timeout);
                     return new JobStatus(
@@ -87,12 +87,12 @@ public final class JobOperations {
                                     () ->
                                             live.computeIfAbsent(
                                                     job.namespace(), _ -> streams.liveWorkers()))
-                            .json();
+                            .row();
                 };
-        List<ObjectNode> rows = new ArrayList<>();
+        List<JobRow> rows = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         Deadline deadline = Deadline.after(timeout);
-        Deque<Supplier<ObjectNode>> begun = new ArrayDeque<>();
+        Deque<Supplier<JobRow>> begun = new ArrayDeque<>();
         Iterator<Document> unasked = jobs.iterator();
         for (Document job : jobs) {
             while (begun.size() < READ_AT_ONCE && unasked.hasNext()) {

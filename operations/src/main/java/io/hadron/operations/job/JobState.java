@@ -2,7 +2,7 @@ package io.hadron.operations.job;
 
 /** The state and the counts of a job. {@code open + running + done} is always {@code total}. */
 public record JobState(Phase phase, long total, long running, long done) {
-    /** The values of the field {@code state}. */
+    /** The state of a job. NOT_STARTED has not listed its input, and HALTED has no worker. */
     public enum Phase {
         NOT_STARTED,
         IN_PROGRESS,

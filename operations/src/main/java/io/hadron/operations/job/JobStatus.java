@@ -1,9 +1,7 @@
 package io.hadron.operations.job;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.JobEnd;
@@ -80,35 +78,26 @@ public final class JobStatus {
         return waitsFor;
     }
 
-    public ObjectNode json() {
+    public JobRow row() {
         Document job = streams.job();
-        ObjectNode node =
-                identity(job)
-                        .put("state", state.phase().name())
-                        .put("assignment", state.assignment().name());
-        node.putObject("tasks")
-                .put("total", state.total())
-                .put("open", state.open())
-                .put("running", state.running())
-                .put("done", state.done());
-        node.put("error", end == null || end.error().isEmpty() ? staff.error() : end.error())
-                .put("waitsFor", waitsFor)
-                .put("note", state.total() == 0 && result() != null ? NO_INPUT : staff.note())
-                .put("run", job.spec().get("run"))
-                .put("source", job.spec().get("source"))
-                .put("lock", job.spec().lock());
-        staff.busy().forEach(node.putArray("workers")::add);
         StoredResult result = result();
-        return node.put("createdAt", Instant.ofEpochMilli(job.createdMs()).toString())
-                .put("endedAt", end == null ? null : Instant.ofEpochMilli(end.timeMs()).toString())
-                .put("resultBytes", result == null ? null : Integer.valueOf(result.size()));
-    }
-
-    private static ObjectNode identity(Document job) {
-        return Json.object()
-                .put("id", job.id())
-                .put("namespace", job.namespace())
-                .put("name", job.name());
+        return new JobRow(
+                job.id(),
+                job.namespace(),
+                job.name(),
+                state.phase(),
+                state.assignment(),
+                new JobRow.Tasks(state.total(), state.open(), state.running(), state.done()),
+                end == null || end.error().isEmpty() ? staff.error() : end.error(),
+                waitsFor,
+                state.total() == 0 && result != null ? NO_INPUT : staff.note(),
+                job.spec().get("run"),
+                job.spec().get("source"),
+                job.spec().lock(),
+                List.copyOf(staff.busy()),
+                Instant.ofEpochMilli(job.createdMs()),
+                end == null ? null : Instant.ofEpochMilli(end.timeMs()),
+                result == null ? null : result.size());
     }
 
     /**

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Json;
 import io.hadron.operations.LazyJson;
 import io.hadron.operations.work.StoredResult;
@@ -17,31 +16,22 @@ import java.io.InputStreamReader;
 public final class ResultJson {
     private ResultJson() {}
 
-    /**
-     * A result that is JSON stands for itself. Any other is the field {@code value} of an object.
-     */
-    public static JsonNode ofJob(JobStreams streams, StoredResult result) {
+    /** A result that is JSON stands for itself. Any other is a {@link JobValue}. */
+    public static Object ofJob(JobStreams streams, StoredResult result) {
         return result.form() == StoredResult.Form.JSON
                 ? value(streams, result)
-                : withValue(Json.object(), streams, result);
+                : wrapped(streams, result);
     }
 
-    /** The fields {@code task, input, worker, value}, and {@code valueEncoding} for Base64. */
-    public static ObjectNode ofTask(JobStreams streams, TaskResult task) {
-        return withValue(
-                Json.object()
-                        .put("task", task.task())
-                        .put("input", task.input())
-                        .put("worker", task.worker()),
-                streams,
-                task.result());
+    public static JobTaskResult ofTask(JobStreams streams, TaskResult task) {
+        return new JobTaskResult(
+                task.task(), task.input(), task.worker(), wrapped(streams, task.result()));
     }
 
-    private static ObjectNode withValue(ObjectNode node, JobStreams streams, StoredResult result) {
-        node.set("value", value(streams, result));
-        return result.form() == StoredResult.Form.BINARY
-                ? node.put("valueEncoding", "base64")
-                : node;
+    private static JobValue wrapped(JobStreams streams, StoredResult result) {
+        return new JobValue(
+                value(streams, result),
+                result.form() == StoredResult.Form.BINARY ? "base64" : null);
     }
 
     private static JsonNode value(JobStreams streams, StoredResult result) {

@@ -1,7 +1,5 @@
 package io.hadron.operations.plugin;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
@@ -12,7 +10,6 @@ import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DdlRenderer;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Documents;
@@ -25,7 +22,6 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The work of {@code hadron plugin}. */
 public final class PluginOperations {
@@ -47,7 +43,7 @@ public final class PluginOperations {
      *
      * @param sent gets the number of bytes that are stored so far
      */
-    public static ObjectNode push(Call call, ObjectRef plugin, PluginFile file, LongConsumer sent)
+    public static PushResult push(Call call, ObjectRef plugin, PluginFile file, LongConsumer sent)
             throws IOException {
         Documents documents = new Documents(call.admin(), plugin.namespace());
         if (documents.find(Kind.PLUGIN, plugin.name()) == null) {
@@ -74,10 +70,14 @@ public final class PluginOperations {
             call.admin().apply(ChangeSet.of("plugin push", document.yaml(spec)));
             dropOld(call, documents, store);
         }
-        return head(document, file.sha256(), file.types())
-                .put("form", form(file.isJar()))
-                .put("size", file.size())
-                .put("changed", changed);
+        return new PushResult(
+                document.namespace(),
+                document.name(),
+                file.sha256(),
+                file.types(),
+                PluginForm.of(file.isJar()),
+                file.size(),
+                changed);
     }
 
     private static ChangeSet withoutVersion(ObjectRef plugin) {
@@ -124,7 +124,7 @@ public final class PluginOperations {
      * Lists the plugins; an empty namespace stands for all. The form is {@code missing} until the
      * first push has ended.
      */
-    public static List<ObjectNode> list(Call call, String namespace) {
+    public static List<PluginRow> list(Call call, String namespace) {
         List<Document> all = new Documents(call.admin(), namespace).all();
         return all.stream()
                 .filter(document -> document.kind() == Kind.PLUGIN)
@@ -133,7 +133,7 @@ public final class PluginOperations {
                 .toList();
     }
 
-    private static ObjectNode row(Call call, Document plugin, List<Document> all) {
+    private static PluginRow row(Call call, Document plugin, List<Document> all) {
         String current = plugin.spec().sha256();
         if (current == null) {
             call.say(
@@ -143,43 +143,31 @@ public final class PluginOperations {
                             + plugin.ref()
                             + " --allow-data-loss");
         }
-        ObjectNode row =
-                head(plugin, current, PluginStore.types(plugin))
-                        .put("form", "missing")
-                        .put("size", 0L);
-        ArrayNode versions = row.putArray("versions");
-        for (PluginVersion version : new PluginStore(call.client(), plugin).versions()) {
-            if (version.sha256().equals(current)) {
-                row.put("form", form(version.isJar())).put("size", version.size());
-            }
-            ArrayNode pinnedBy =
-                    versions.addObject()
-                            .put("sha256", version.sha256())
-                            .put("size", version.size())
-                            .put("pushed", Instant.ofEpochMilli(version.pushedMs()).toString())
-                            .putArray("pinnedBy");
-            for (Document user : all) {
-                if (user.kind() != Kind.PLUGIN
-                        && user.namespace().equals(plugin.namespace())
-                        && pins(user).anyMatch(version.sha256()::equals)) {
-                    pinnedBy.add(user.ref().kind() + "/" + user.name());
-                }
-            }
-        }
-        return row;
+        List<PluginVersion> versions = new PluginStore(call.client(), plugin).versions();
+        Optional<PluginVersion> stored =
+                versions.stream().filter(version -> version.sha256().equals(current)).findFirst();
+        return new PluginRow(
+                plugin.namespace(),
+                plugin.name(),
+                current,
+                PluginStore.types(plugin),
+                stored.map(version -> PluginForm.of(version.isJar())).orElse(PluginForm.MISSING),
+                stored.map(PluginVersion::size).orElse(0L),
+                versions.stream().map(version -> version(plugin, version, all)).toList());
     }
 
-    private static ObjectNode head(Document plugin, @Nullable String sha256, List<String> types) {
-        ObjectNode node =
-                Json.object()
-                        .put("namespace", plugin.namespace())
-                        .put("name", plugin.name())
-                        .put("sha256", sha256);
-        types.forEach(node.putArray("types")::add);
-        return node;
-    }
-
-    private static String form(boolean jar) {
-        return jar ? "jar" : "program";
+    private static PluginRow.Version version(
+            Document plugin, PluginVersion version, List<Document> all) {
+        return new PluginRow.Version(
+                version.sha256(),
+                version.size(),
+                Instant.ofEpochMilli(version.pushedMs()),
+                all.stream()
+                        .filter(user ->
+                                user.kind() != Kind.PLUGIN
+                                        && user.namespace().equals(plugin.namespace())
+                                        && pins(user).anyMatch(version.sha256()::equals))
+                        .map(user -> user.ref().kind() + "/" + user.name())
+                        .toList());
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 
 /** Finds objects. They have two forms: that of {@link ObjectJson}, and {@link #documents}. */
 public final class ObjectOperations {
@@ -55,30 +56,36 @@ public final class ObjectOperations {
 
     /** Returns an object with its state. */
     public static ObjectNode describe(Call call, ObjectRef ref) {
+        return describe(call, ref, _ -> {});
+    }
+
+    /** Also passes on the record of a status that has one. */
+    public static ObjectNode describe(Call call, ObjectRef ref, Consumer<Object> typed) {
         try {
-            return described(call, ref);
+            return described(call, ref, typed);
         } catch (HadronException.NotFound e) {
             throw Suggestions.missing(call, ref);
         }
     }
 
-    private static ObjectNode described(Call call, ObjectRef ref) {
+    private static ObjectNode described(Call call, ObjectRef ref, Consumer<Object> typed) {
         ObjectDescription description = call.admin().describe(ref);
         ObjectNode node = ObjectJson.of(description.object());
         if (ref.kind().equals("Group")) {
             node.set(
                     "status", GroupJson.of(call.admin().group(ref.namespace() + "/" + ref.name())));
         } else if (ref.kind().equals("Pipeline")) {
-            node.set(
-                    "status",
+            var status =
                     PipelineJson.of(
-                            call.admin().pipelines().describe(ref.namespace() + "/" + ref.name())));
+                            call.admin().pipelines().describe(ref.namespace() + "/" + ref.name()));
+            typed.accept(status);
+            node.set("status", Json.tree(status));
         } else if (ref.kind().equals("Schedule")) {
             node.set(
                     "status",
                     ScheduleJson.status(description.object(), node.at("/spec/zone").asText()));
         } else if (Kind.of(ref.kind()).filter(Kind::isWork).isPresent()) {
-            ObjectNode status =
+            Object work =
                     switch (ref.kind()) {
                         case "Connector" -> ConnectorOperations.describe(call, ref);
                         case "Job" -> JobOperations.describe(call, ref);
@@ -86,6 +93,8 @@ public final class ObjectOperations {
                                 AccountStatus.of(call, Documents.of(description.object()));
                         default -> Json.object();
                     };
+            typed.accept(work);
+            ObjectNode status = (ObjectNode) Json.tree(work);
             node.set("status", status);
             ArrayNode owned = status.putArray("owned");
             Documents.of(description.object())

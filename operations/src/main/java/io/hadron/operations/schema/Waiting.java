@@ -12,13 +12,16 @@ import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobStatus;
 import io.hadron.operations.work.Documents;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Polls until an object or the cluster has reached a state, for at most the call's timeout. */
 public final class Waiting {
@@ -149,7 +152,8 @@ public final class Waiting {
             return catchingUp.missing(call, ref);
         }
         if (wanted == WantedState.RUNNING) {
-            return missingState(ConnectorOperations.describe(call, ref));
+            ConnectorRow connector = ConnectorOperations.describe(call, ref);
+            return missingState(connector.state().name(), connector.waitsFor());
         }
         if (wanted == WantedState.DONE) {
             JobStatus job = Job.find(call, ref).status();
@@ -157,7 +161,7 @@ public final class Waiting {
             if (failure != null && job.hasEnded()) {
                 throw failure;
             }
-            return missingState(job.json());
+            return missingState(job.state().phase().name(), job.waitsFor());
         }
         return switch (ref.kind()) {
             case "Stream" -> missingPartitions(ref);
@@ -183,11 +187,10 @@ public final class Waiting {
         };
     }
 
-    private String missingState(ObjectNode status) {
-        String state = status.path("state").asText();
+    private String missingState(String state, @Nullable String waitsFor) {
         return state.equals(wanted.name())
                 ? ""
-                : ("it is " + state + ". " + status.path("waitsFor").asText("")).strip();
+                : ("it is " + state + ". " + Objects.toString(waitsFor, "")).strip();
     }
 
     private String missingPartitions(ObjectRef stream) {

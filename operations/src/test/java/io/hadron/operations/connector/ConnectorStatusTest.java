@@ -2,8 +2,6 @@ package io.hadron.operations.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.WorkSpec;
@@ -27,10 +25,12 @@ class ConnectorStatusTest {
                             .with("source", "directory")
                             .with("output", "lines")
                             .with("workers.name", "w"));
-    private static final TaskRow DUE = new TaskRow("a.txt", TaskRow.Phase.WAITING, "", "", "");
+    private static final TaskRow DUE =
+            new TaskRow("a.txt", ConnectorTask.Phase.WAITING, "", "", "");
     private static final TaskRow FAILING =
-            new TaskRow("b.txt", TaskRow.Phase.RETRYING, "", "", "down");
-    private static final TaskRow PARKED = new TaskRow("c.txt", TaskRow.Phase.PARKED, "", "", "bad");
+            new TaskRow("b.txt", ConnectorTask.Phase.RETRYING, "", "", "down");
+    private static final TaskRow PARKED =
+            new TaskRow("c.txt", ConnectorTask.Phase.PARKED, "", "", "bad");
     private static final Report IDLE = report("w", Report.State.ALIVE, 0, 0);
 
     private static Report report(
@@ -114,10 +114,12 @@ class ConnectorStatusTest {
 
     @Test
     void theCallsOfAPausedConnectorProveNoConnection() {
-        ObjectNode user = JsonNodeFactory.instance.objectNode().put("calls", 1);
-        assertThat(AccountStatus.connection(List.of(user.put("state", "RUNNING"))))
-                .isEqualTo("WORKING");
-        assertThat(AccountStatus.connection(List.of(user.put("state", "PAUSED"))))
-                .isEqualTo("UNTRIED");
+        assertThat(afterOneCall(ConnectorState.RUNNING)).hasToString("WORKING");
+        assertThat(afterOneCall(ConnectorState.PAUSED)).hasToString("UNTRIED");
+    }
+
+    private static AccountStatus.Connection afterOneCall(ConnectorState state) {
+        return AccountStatus.connectionOf(
+                List.of(new AccountStatus.User("Connector", "inbox", state, null, 1, 0, 0)));
     }
 }

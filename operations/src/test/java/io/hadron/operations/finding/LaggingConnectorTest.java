@@ -2,9 +2,11 @@ package io.hadron.operations.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.operations.Json;
+import io.hadron.operations.connector.ConnectorRow;
+import io.hadron.operations.connector.ConnectorState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LaggingConnectorTest {
@@ -12,11 +14,31 @@ class LaggingConnectorTest {
         List<Finding> found = new ArrayList<>();
         WorkFindings.add(
                 found,
-                Json.object()
-                        .put("state", state)
-                        .put("lag", 7)
-                        .put("lagMs", lagMs)
-                        .putNull("waitsFor"));
+                new ConnectorRow(
+                        "shop",
+                        "c",
+                        ConnectorState.valueOf(state),
+                        List.of(),
+                        0,
+                        7,
+                        0,
+                        null,
+                        0,
+                        null,
+                        null,
+                        lagMs,
+                        List.of(),
+                        null,
+                        0,
+                        null,
+                        Map.of(),
+                        "kafka",
+                        null,
+                        null,
+                        null,
+                        "out",
+                        null,
+                        null));
         return found;
     }
 

@@ -1,11 +1,11 @@
 package io.hadron.pluginfixtures;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.operations.connector.Skipping;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Documents;
@@ -102,20 +102,18 @@ public final class LocalWorkers implements AutoCloseable {
     }
 
     /** Waits until a worker has measured this lag, and returns the status. */
-    public ObjectNode awaitLag(String connector, long records) {
-        ObjectNode[] status = new ObjectNode[1];
+    public ConnectorRow awaitLag(String connector, long records) {
+        ConnectorRow[] status = new ConnectorRow[1];
         await(() -> {
             status[0] = ConnectorOperations.status(call(), document(connector));
-            return !status[0].has("lagError") && status[0].path("lag").asLong() == records;
+            return status[0].lagError() == null && status[0].lag() == records;
         });
         return status[0];
     }
 
     /** Skips the bad record that the status shows. */
     public void skip(String connector) {
-        await(() ->
-                ConnectorOperations.status(call(), document(connector)).path("parked").asLong()
-                        > 0);
+        await(() -> ConnectorOperations.status(call(), document(connector)).parked() > 0);
         Skipping.skip(call(), document(connector), "", "");
     }
 }

@@ -1,10 +1,9 @@
 package io.hadron.gateway.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.gateway.insight.Polls;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -12,10 +11,13 @@ import io.hadron.operations.Call;
 import io.hadron.operations.Report;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorOrders;
+import io.hadron.operations.connector.ConnectorRow;
+import io.hadron.operations.connector.ParkedTask;
 import io.hadron.operations.connector.Skipping;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.worker.WorkerOperations;
+import io.hadron.operations.worker.WorkerRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -66,38 +68,52 @@ final class ConnectorRoutes {
                         .command("worker list")
                         .params(Param.NAMESPACE, SINCE)
                         .listing()
-                        .handle(request ->
-                                polls.figures(
-                                        request,
-                                        call ->
-                                                Report.of(
-                                                        WorkerOperations.list(
-                                                                call,
-                                                                request.get(Param.NAMESPACE),
-                                                                request.get(SINCE))))),
+                        .answersList(
+                                WorkerRow.class,
+                                request ->
+                                        polls.figures(
+                                                request,
+                                                call ->
+                                                        Report.of(
+                                                                WorkerOperations.list(
+                                                                        call,
+                                                                        request.get(
+                                                                                Param.NAMESPACE),
+                                                                        request.get(SINCE))))),
                 Route.get("/connectors", "List the connectors, with their states.")
                         .command("connector list")
                         .params(Param.NAMESPACE)
                         .listing()
-                        .handle(request ->
-                                polls.figures(
-                                        request,
-                                        call ->
-                                                ConnectorOperations.list(
-                                                        call, request.get(Param.NAMESPACE)))),
+                        .answersList(
+                                ConnectorRow.class,
+                                request ->
+                                        polls.figures(
+                                                request,
+                                                call ->
+                                                        ConnectorOperations.list(
+                                                                call,
+                                                                request.get(Param.NAMESPACE)))),
                 Route.get(CONNECTOR, "Show a connector, its tasks, and the cause of its wait.")
                         .command("connector describe")
                         .listing()
-                        .handle(request ->
-                                Answer.json(ConnectorOperations.describe(request, ref(request)))),
+                        .answers(
+                                ConnectorRow.class,
+                                request ->
+                                        HttpAnswer.json(
+                                                ConnectorOperations.describe(
+                                                        request, ref(request)))),
                 Route.get(CONNECTOR + "/parked", "List the parked tasks and records.")
                         .command("connector parked")
                         .params(LIMIT)
                         .listing()
-                        .handle(request ->
-                                Answer.report(
-                                        ConnectorOperations.parked(
-                                                request, ref(request), request.get(LIMIT)))));
+                        .answersList(
+                                ParkedTask.class,
+                                request ->
+                                        HttpAnswer.report(
+                                                ConnectorOperations.parked(
+                                                        request,
+                                                        ref(request),
+                                                        request.get(LIMIT)))));
     }
 
     private static List<Route> orders(
@@ -105,18 +121,21 @@ final class ConnectorRoutes {
         return List.of(
                 Route.post(CONNECTOR + "/" + verb, summary + " a connector.")
                         .command("connector " + verb)
-                        .handle(request -> toOne(request, order::give, memory)),
+                        .answers(
+                                ConnectorRow.class, request -> toOne(request, order::give, memory)),
                 Route.post(
                                 "/connectors/" + verb + "-all",
                                 summary + " all connectors of a namespace.")
                         .command("connector " + verb)
                         .params(WHOLE_NAMESPACE)
-                        .handle(request -> {
-                            request.charge(memory);
-                            return Answer.report(
-                                    ConnectorOrders.toAll(
-                                            request, request.get(WHOLE_NAMESPACE), order));
-                        }));
+                        .answersList(
+                                ConnectorRow.class,
+                                request -> {
+                                    request.charge(memory);
+                                    return HttpAnswer.report(
+                                            ConnectorOrders.toAll(
+                                                    request, request.get(WHOLE_NAMESPACE), order));
+                                }));
     }
 
     private static List<Route> losses() {
@@ -124,40 +143,47 @@ final class ConnectorRoutes {
                 Route.post(CONNECTOR + "/skip", "Let a source pass one bad record.")
                         .command("connector skip")
                         .params(RECORD, DEAD_LETTER)
-                        .handle(request ->
-                                toOne(
-                                        request,
-                                        (call, connector) ->
-                                                Skipping.skip(
-                                                        call,
-                                                        connector,
-                                                        request.get(RECORD),
-                                                        request.get(DEAD_LETTER)),
-                                        UNPARKING_MEMORY)),
+                        .answers(
+                                ConnectorRow.class,
+                                request ->
+                                        toOne(
+                                                request,
+                                                (call, connector) ->
+                                                        Skipping.skip(
+                                                                call,
+                                                                connector,
+                                                                request.get(RECORD),
+                                                                request.get(DEAD_LETTER)),
+                                                UNPARKING_MEMORY)),
                 Route.post(CONNECTOR + "/discard", "Give up the parked files and records.")
                         .command("connector discard")
-                        .handle(request ->
-                                toOne(request, ConnectorOrders::discard, UNPARKING_MEMORY)),
+                        .answers(
+                                ConnectorRow.class,
+                                request ->
+                                        toOne(request, ConnectorOrders::discard, UNPARKING_MEMORY)),
                 Route.post(
                                 CONNECTOR + "/reset",
                                 "Move a sink in its input, or start a source afresh.")
                         .command("connector reset")
                         .params(TO)
-                        .handle(request -> {
-                            StartAt start = Starts.parse(request, TO.name(), request.get(TO));
-                            return toOne(
-                                    request,
-                                    (call, connector) ->
-                                            ConnectorOrders.reset(call, connector, start),
-                                    0);
-                        }));
+                        .answers(
+                                ConnectorRow.class,
+                                request -> {
+                                    StartAt start =
+                                            Starts.parse(request, TO.name(), request.get(TO));
+                                    return toOne(
+                                            request,
+                                            (call, connector) ->
+                                                    ConnectorOrders.reset(call, connector, start),
+                                            0);
+                                }));
     }
 
-    private static Answer toOne(
-            Request request, BiFunction<Call, Document, ObjectNode> order, int memory) {
+    private static HttpAnswer<ConnectorRow> toOne(
+            Request request, BiFunction<Call, Document, ConnectorRow> order, int memory) {
         Document connector = ConnectorOperations.find(request, ref(request));
         request.charge(memory);
-        return Answer.json(order.apply(request, connector));
+        return HttpAnswer.json(order.apply(request, connector));
     }
 
     private static ObjectRef ref(Request request) {

@@ -3,7 +3,7 @@ package io.hadron.gateway.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -14,7 +14,9 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobOperations;
+import io.hadron.operations.job.JobRow;
 import io.hadron.operations.job.JobStatus;
+import io.hadron.operations.job.JobTaskResult;
 import io.hadron.operations.job.NewJob;
 import io.hadron.operations.job.ResultCursor;
 import io.hadron.operations.job.ResultJson;
@@ -59,37 +61,47 @@ final class JobRoutes {
                         .command("job list")
                         .params(Param.NAMESPACE)
                         .listing()
-                        .handle(request ->
-                                Answer.report(
-                                        JobOperations.list(request, request.get(Param.NAMESPACE)))),
+                        .answersList(
+                                JobRow.class,
+                                request ->
+                                        HttpAnswer.report(
+                                                JobOperations.list(
+                                                        request, request.get(Param.NAMESPACE)))),
                 Route.post(
                                 JOB,
                                 "Start a job. Answers after the listing of its input, or after 5 s.")
                         .command("job submit")
                         .params(RUN, PATH, STREAM, SET, WAIT)
-                        .body(
-                                "application/json",
+                        .specBody(
+                                "Job",
                                 "The spec of a Job document. Optional if the parameters name code and input.")
                         .maxBody(SPEC_BYTES)
-                        .handle(JobRoutes::submit),
+                        .answers(JobRow.class, JobRoutes::submit),
                 Route.get(JOB, "Show a job, its counts, and the cause of its wait.")
                         .command("job describe")
-                        .handle(request ->
-                                Answer.json(JobOperations.describe(request, ref(request)))),
+                        .answers(
+                                JobRow.class,
+                                request ->
+                                        HttpAnswer.json(
+                                                JobOperations.describe(request, ref(request)))),
                 Route.post(JOB + "/cancel", "End a job, and interrupt its tasks.")
                         .command("job cancel")
-                        .handle(request -> Answer.report(Job.find(request, ref(request)).cancel())),
+                        .answers(
+                                JobRow.class,
+                                request ->
+                                        HttpAnswer.report(
+                                                Job.find(request, ref(request)).cancel())),
                 Route.get(JOB + "/result", "Get the result of a job, or those of its tasks.")
                         .command("job result")
                         .params(WAIT, TASKS, ORDERED, LIMIT)
-                        .handle(JobRoutes::result));
+                        .answersOneOrList(JsonNode.class, JobTaskResult.class, JobRoutes::result));
     }
 
     private static ObjectRef ref(Request request) {
         return request.names().ref("Job", request.path("namespace") + "/" + request.path("name"));
     }
 
-    private static Answer submit(Request request) throws InterruptedException {
+    private static HttpAnswer<JobRow> submit(Request request) throws InterruptedException {
         JsonNode body = request.body().length == 0 ? Json.object() : request.json();
         if (!(body instanceof ObjectNode given) || given.has("spec")) {
             throw OperationFailure.usage(
@@ -105,8 +117,8 @@ final class JobRoutes {
                         .spec();
         Job job = JobOperations.submit(request, ref(request), spec);
         return request.get(WAIT)
-                ? doneOrFailure(awaitIfAsked(request, job))
-                : Answer.json(job.awaitListing(_ -> {}).json());
+                ? HttpAnswer.report(doneOrFailure(awaitIfAsked(request, job)))
+                : HttpAnswer.json(job.awaitListing(_ -> {}).row());
     }
 
     private static JobStatus awaitIfAsked(Request request, Job job) throws InterruptedException {
@@ -115,13 +127,13 @@ final class JobRoutes {
                 _ -> request.get(WAIT) && !deadline.isOver() && request.exchange().isOpen());
     }
 
-    private static Answer doneOrFailure(JobStatus status) {
-        Report<ObjectNode> report = Report.of(status.json());
+    private static Report<JobRow> doneOrFailure(JobStatus status) {
+        Report<JobRow> report = Report.of(status.row());
         OperationFailure failure = status.failure();
-        return Answer.report(failure == null ? report : report.withFailure(failure));
+        return failure == null ? report : report.withFailure(failure);
     }
 
-    private static Answer result(Request request) throws InterruptedException {
+    private static HttpAnswer<Object> result(Request request) throws InterruptedException {
         Job job = Job.find(request, ref(request));
         JobStatus status = awaitIfAsked(request, job);
         StoredResult result = status.result();
@@ -129,22 +141,24 @@ final class JobRoutes {
         if (request.get(TASKS) || ordered) {
             request.charge(TASKS_MEMORY + (ordered ? OFFSET_MEMORY * status.state().total() : 0));
             job.streams().requireReadable();
-            Answer answer = Answer.json(tasks(status, ordered, request.get(LIMIT))).unbuffered();
+            HttpAnswer<Object> answer =
+                    HttpAnswer.<Object>json(tasks(status, ordered, request.get(LIMIT)))
+                            .unbuffered();
             OperationFailure failure = status.failure();
             return failure == null
                     ? answer
                     : answer.header("Hadron-Shortfall", failure.kind().name());
         }
         if (result == null) {
-            return doneOrFailure(status);
+            return HttpAnswer.report(doneOrFailure(status));
         }
         request.charge(RESULT_MEMORY);
         job.streams().requireReadable();
-        return Answer.json(ResultJson.ofJob(job.streams(), result)).unbuffered();
+        return HttpAnswer.json(ResultJson.ofJob(job.streams(), result)).unbuffered();
     }
 
     private static JsonNode tasks(JobStatus job, boolean ordered, int limit) {
-        return LazyJson.of((out, trees) -> {
+        return LazyJson.of((out, values) -> {
             try (ResultCursor cursor = new ResultCursor(job.streams(), ordered)) {
                 if (job.hasEnded()) {
                     cursor.jobHasEnded();
@@ -154,7 +168,7 @@ final class JobRoutes {
                 for (TaskResult task = cursor.next();
                         task != null;
                         task = --left == 0 ? null : cursor.next()) {
-                    ResultJson.ofTask(job.streams(), task).serialize(out, trees);
+                    values.defaultSerializeValue(ResultJson.ofTask(job.streams(), task), out);
                 }
                 out.writeEndArray();
             }

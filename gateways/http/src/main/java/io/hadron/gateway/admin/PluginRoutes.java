@@ -1,13 +1,15 @@
 package io.hadron.gateway.admin;
 
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.plugin.PluginFile;
 import io.hadron.operations.plugin.PluginOperations;
+import io.hadron.operations.plugin.PluginRow;
+import io.hadron.operations.plugin.PushResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,10 +31,12 @@ final class PluginRoutes {
                         .command("plugin list")
                         .params(Param.NAMESPACE)
                         .listing()
-                        .handle(request ->
-                                Answer.json(
-                                        PluginOperations.list(
-                                                request, request.get(Param.NAMESPACE)))),
+                        .answersList(
+                                PluginRow.class,
+                                request ->
+                                        HttpAnswer.json(
+                                                PluginOperations.list(
+                                                        request, request.get(Param.NAMESPACE)))),
                 Route.put(
                                 "/plugins/{namespace}/{name}",
                                 "Store a jar or a program as the current version of a plugin.")
@@ -41,10 +45,10 @@ final class PluginRoutes {
                                 "application/octet-stream",
                                 "The file, up to 20 MiB. The command takes up to 256 MiB.")
                         .maxBody(MAX_BODY_BYTES)
-                        .handle(PluginRoutes::push));
+                        .answers(PushResult.class, PluginRoutes::push));
     }
 
-    private static Answer push(Request request) throws IOException {
+    private static HttpAnswer<PushResult> push(Request request) throws IOException {
         ObjectRef plugin =
                 request.names()
                         .ref("Plugin", request.path("namespace") + "/" + request.path("name"));
@@ -61,7 +65,7 @@ final class PluginRoutes {
                         body,
                         request.mediaType().equals("application/java-archive"),
                         request::say)) {
-            return Answer.json(PluginOperations.push(request, plugin, file, _ -> {}));
+            return HttpAnswer.json(PluginOperations.push(request, plugin, file, _ -> {}));
         }
     }
 }

@@ -70,7 +70,7 @@ class JobEndTest {
         await(job, Phase.IN_PROGRESS, 5, 2, 2);
         TestCluster.await("two running calls", () -> hanging.get() == 2);
 
-        assertThat(job.cancel().json().path("state").asText()).isEqualTo("CANCELLED");
+        assertThat(job.cancel().json().state().toString()).isEqualTo("CANCELLED");
         awaitIdle(worker);
         assertThat(interrupts).hasValue(2);
         assertThat(Jobs.tasks(job, true))
@@ -98,7 +98,7 @@ class JobEndTest {
         assertThat(done.cancel().shortfall()).isEqualTo(FailureKind.CONFLICT);
         assertThat(calls).containsOnly("done");
         assertThat(JobOperations.list(jobs, tenant.name()).json())
-                .map(job -> job.path("state").asText())
+                .map(job -> job.state().toString())
                 .containsExactly("CANCELLED", "DONE");
     }
 

@@ -72,7 +72,7 @@ class JobRunTest {
         Job job = jobs.submit("five", "");
 
         await(job, Phase.IN_PROGRESS, 5, 4, 0);
-        assertThat(job.status().json().toString())
+        assertThat(Json.compact(job.status().row()))
                 .contains("\"assignment\":\"PARTIAL\"", "\"open\":1", "[\"w1\",\"w2\"]");
         assertThat(job.status().failure()).extracting("kind").isEqualTo(FailureKind.UNAVAILABLE);
         gate.release();
@@ -355,8 +355,7 @@ class JobRunTest {
     void codeGetsTheNameOfItsFileAndAJobWithoutInputSaysSo() throws Exception {
         jobs.files();
         tenant.worker("w1", 2, new Naming("code"));
-        assertThat(Jobs.end(jobs.submit("empty", "")).json().path("note").asText())
-                .contains("found no input");
+        assertThat(Jobs.end(jobs.submit("empty", "")).row().note()).contains("found no input");
         jobs.files("a", "b");
         assertThat(result(jobs.submit("named", ""))).isEqualTo("0.txt 1.txt ");
     }

@@ -131,7 +131,7 @@ record Jobs(Tenant tenant) implements Call, AutoCloseable {
         JobStatus status = end(job);
         try (InputStream bytes =
                 job.streams()
-                        .open(Objects.requireNonNull(status.result(), status.json().toString()))) {
+                        .open(Objects.requireNonNull(status.result(), status.row().toString()))) {
             return new String(bytes.readAllBytes(), UTF_8);
         }
     }
@@ -139,7 +139,7 @@ record Jobs(Tenant tenant) implements Call, AutoCloseable {
     static String error(Job job) {
         JobStatus status = end(job);
         assertThat(status.state().phase()).isEqualTo(JobState.Phase.ERROR);
-        return status.json().path("error").asText();
+        return String.valueOf(status.row().error());
     }
 
     static List<JsonNode> tasks(Job job, boolean ordered) throws Exception {

@@ -4,7 +4,6 @@ import static io.hadron.worker.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
@@ -17,6 +16,7 @@ import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.job.JobStatus;
 import io.hadron.operations.job.NewJob;
 import io.hadron.operations.plugin.PluginOperations;
+import io.hadron.operations.plugin.PluginRow;
 import io.hadron.operations.plugin.Use;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Documents;
@@ -102,7 +102,7 @@ class PluginsTest {
                 });
     }
 
-    private ObjectNode listed() {
+    private PluginRow listed() {
         return PluginOperations.list(pushes, tenant.name()).getFirst();
     }
 
@@ -271,16 +271,16 @@ class PluginsTest {
                                     throw new CancellationException();
                                 }))
                 .isInstanceOf(CancellationException.class);
-        assertThat(listed().path("form").asText()).isEqualTo("missing");
+        assertThat(listed().form().toString()).isEqualTo("missing");
         pushes.push("code", Pushes.bytes("true"));
-        assertThat(listed().path("form").asText()).isEqualTo("program");
+        assertThat(listed().form().toString()).isEqualTo("program");
     }
 
     @Test
     void interruptedAndConcurrentPushesLeaveWholeVersions() {
         byte[] large = Pushes.bytes("#".repeat(1_200_000));
         String first = pushes.push("code", Pushes.bytes("true"));
-        ObjectNode before = listed();
+        PluginRow before = listed();
         assertThatThrownBy(() ->
                         pushes.push(
                                 "code",
@@ -296,11 +296,10 @@ class PluginsTest {
                                 "code",
                                 large,
                                 sent -> pushes.push("code", Pushes.bytes("echo " + sent)))
-                        .path("sha256")
-                        .asText();
-        assertThat(listed().path("sha256").asText()).isEqualTo(last);
-        assertThat(pushes.push("code", large, _ -> {}).path("changed").asBoolean()).isFalse();
-        List<String> all = listed().path("versions").findValuesAsText("sha256");
+                        .sha256();
+        assertThat(listed().sha256()).isEqualTo(last);
+        assertThat(pushes.push("code", large, _ -> {}).changed()).isFalse();
+        List<String> all = listed().versions().stream().map(PluginRow.Version::sha256).toList();
         assertThat(all).hasSize(5).startsWith(last).endsWith(first);
         try (Catalog catalog = catalog()) {
             all.forEach(version -> find(catalog, Use.JOB, "code@" + version).close());
@@ -313,11 +312,7 @@ class PluginsTest {
         String pinned = pushes.push("code", Pushes.bytes("echo pinned"));
         tenant.apply("{kind: Job, metadata: {name: j}, spec: {run: code, source: directory}}");
         IntStream.range(0, 5).forEach(i -> pushes.push("code", Pushes.bytes("echo " + i)));
-        assertThat(listed().path("versions"))
-                .hasSize(6)
-                .last()
-                .asString()
-                .contains(pinned, "Job/j");
+        assertThat(listed().versions()).hasSize(6).last().asString().contains(pinned, "Job/j");
 
         pushes.admin().delete(List.of(pushes.ref("Job", "j")), true);
         pushes.push("code", Pushes.bytes("echo new"));
@@ -430,7 +425,7 @@ class PluginsTest {
         await("the job's end", () -> job.status().hasEnded());
         JobStatus end = job.status();
         try (InputStream result =
-                job.streams().open(Objects.requireNonNull(end.result(), end.json().toString()))) {
+                job.streams().open(Objects.requireNonNull(end.result(), end.row().toString()))) {
             assertThat(result).hasContent("top/a b.txt=v");
         }
     }

@@ -2,12 +2,12 @@ package io.hadron.worker.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Call;
 import io.hadron.operations.plugin.PluginFile;
 import io.hadron.operations.plugin.PluginOperations;
+import io.hadron.operations.plugin.PushResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -61,10 +61,10 @@ public record Pushes(HadronClient client, String namespace) implements Call {
 
     /** Returns the SHA-256. */
     public String push(String name, byte[] content) {
-        return push(name, content, _ -> {}).path("sha256").asText();
+        return push(name, content, _ -> {}).sha256();
     }
 
-    ObjectNode push(String name, byte[] content, LongConsumer sent) {
+    PushResult push(String name, byte[] content, LongConsumer sent) {
         ObjectRef plugin = ref("Plugin", name);
         PluginOperations.checkPush(this, plugin);
         try (PluginFile file =
