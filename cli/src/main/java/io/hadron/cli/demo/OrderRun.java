@@ -17,7 +17,7 @@ import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.pipeline.PipelineJson;
+import io.hadron.operations.pipeline.PipelineStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +111,7 @@ final class OrderRun {
                                         && now.instances().waiting() == late.size()
                                         && now.instances().open()
                                                 == late.size() + now.instances().parked());
-        session.say("\n$ hadron pipeline list\n" + PipelineText.of(PipelineJson.of(stuck)));
+        session.say("\n$ hadron pipeline list\n" + PipelineText.of(PipelineStatus.of(stuck)));
         showFirst(admin, InstanceFilter.PARKED, stuck);
         services.repairCards();
         session.say(
@@ -141,7 +141,7 @@ final class OrderRun {
         while (!now.unanswered().isEmpty() || !reached.test(now)) {
             if (System.nanoTime() - deadline > 0) {
                 throw OperationFailure.failed(
-                        "the pipeline does not finish:\n" + PipelineText.of(PipelineJson.of(now)),
+                        "the pipeline does not finish:\n" + PipelineText.of(PipelineStatus.of(now)),
                         "see the node's log");
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);

@@ -1,20 +1,23 @@
 package io.hadron.cli.group;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.RowStream;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
 import io.hadron.operations.deadletter.Allowance;
 import io.hadron.operations.deadletter.DeadLetterOperations;
+import io.hadron.operations.deadletter.DeadLetterQueue;
+import io.hadron.operations.deadletter.DeadLetterRow;
 import io.hadron.operations.deadletter.Letter;
 import io.hadron.operations.deadletter.LetterOwner;
+import io.hadron.operations.deadletter.PurgeResult;
 import io.hadron.operations.deadletter.RedriveOrder;
+import io.hadron.operations.deadletter.RedriveResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +46,14 @@ public final class DlqCommand {
             description =
                     "List groups and pipelines with a dead-letter stream, and the number of dead letters.")
     static final class ListQueues extends CliCommand {
-        private static final Table TABLE =
-                new Table(
-                        Column.text("NAMESPACE", "namespace"),
-                        Column.text("GROUP", "group"),
-                        Column.text("PIPELINE", "pipeline"),
-                        Column.text("DEAD LETTERS ON", "stream"),
-                        Column.number("RECORDS", "records"),
-                        Column.number("TO REDRIVE", "toRedrive"));
+        private static final Table<DeadLetterQueue> TABLE =
+                new Table<>(
+                        Column.text("NAMESPACE", DeadLetterQueue::namespace),
+                        Column.text("GROUP", DeadLetterQueue::group),
+                        Column.text("PIPELINE", DeadLetterQueue::pipeline),
+                        Column.text("DEAD LETTERS ON", DeadLetterQueue::stream),
+                        Column.number("RECORDS", DeadLetterQueue::records),
+                        Column.number("TO REDRIVE", DeadLetterQueue::toRedrive));
 
         @Override
         protected int run(Session session) {
@@ -77,35 +80,33 @@ public final class DlqCommand {
             LetterOwner owner = LetterOwner.find(session, session.names(), group);
             // Without a dead-letter stream, fail before an empty list is printed.
             var _ = owner.letters();
-            try (RowStream rows = session.output().stream(Show::line)) {
+            try (RowPrinter<DeadLetterRow> rows = session.output().printer(Show::line)) {
                 DeadLetterOperations.show(session, owner, count, rows::write);
             }
             return ExitCode.OK;
         }
 
-        private static String line(ObjectNode node) {
-            String reason = node.path("reason").asText();
-            return node.path("stream").asText()
+        private static String line(DeadLetterRow letter) {
+            String reason = letter.reason();
+            return letter.stream()
                     + "/"
-                    + node.path("partition").asText()
+                    + letter.partition()
                     + "/"
-                    + node.path("offset").asText()
+                    + letter.offset()
                     + "  "
-                    + (node.has("stage")
-                            ? "stage " + node.path("stage").asText()
-                            : node.path("cause").asText())
+                    + (letter.stage() != null ? "stage " + letter.stage() : letter.cause())
                     + " after "
-                    + node.path("attempts").asText()
+                    + letter.attempts()
                     + " attempts"
                     + (reason.isEmpty() ? "" : " (" + reason + ")")
                     + ", from "
-                    + node.path("origin").path("stream").asText()
+                    + letter.origin().stream()
                     + "/"
-                    + node.path("origin").path("partition").asText()
+                    + letter.origin().partition()
                     + "/"
-                    + node.path("origin").path("offset").asText()
+                    + letter.origin().offset()
                     + "  "
-                    + node.path("value").asText();
+                    + letter.value().asText();
         }
     }
 
@@ -156,16 +157,16 @@ public final class DlqCommand {
                             letters.stream().map(Letter::parse).toList(),
                             reason,
                             "");
-            Report<ObjectNode> report =
+            Report<RedriveResult> report =
                     DeadLetterOperations.redrive(session, owner, order, Allowance.unlimited());
             session.output().object(report.json(), Redrive::text);
             return session.finish(report);
         }
 
-        private static String text(ObjectNode result) {
-            long before = result.path("sentBefore").asLong();
-            long kept = result.path("kept").asLong();
-            return Figures.count(result.path("redriven").asLong())
+        private static String text(RedriveResult result) {
+            long before = result.sentBefore();
+            long kept = result.kept();
+            return Figures.count(result.redriven())
                     + " dead letters were sent back.\n"
                     + (before == 0 ? "" : Figures.count(before) + " had been sent before.\n")
                     + (kept == 0
@@ -192,10 +193,10 @@ public final class DlqCommand {
         @Override
         protected int run(Session session) {
             LetterOwner owner = LetterOwner.find(session, session.names(), group);
-            ObjectNode result =
+            PurgeResult result =
                     DeadLetterOperations.purge(
                             session, owner, records -> confirm(session, records, owner.letters()));
-            String purged = Figures.count(result.path("purged").asLong());
+            String purged = Figures.count(result.purged());
             session.output().object(result, _ -> purged + " dead letters were deleted.\n");
             return ExitCode.OK;
         }

@@ -1,12 +1,13 @@
 package io.hadron.cli.pipeline;
 
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.pipeline.InstanceQuery;
+import io.hadron.operations.pipeline.InstanceRow;
 import io.hadron.operations.pipeline.PipelineOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +18,15 @@ import picocli.CommandLine.Parameters;
 
 /** The commands that list instances. */
 abstract class InstancesCommand extends CliCommand {
-    private static final List<Column> COLUMNS =
+    private static final List<Column<InstanceRow>> COLUMNS =
             List.of(
-                    Column.text("INSTANCE", "id"),
-                    Column.text("STATE", "state"),
-                    Column.text("AT", "at"),
-                    Column.text("KEY", "key"),
-                    Column.text("TYPE", "type"),
-                    Column.millis("AGE", "ageMs"),
-                    Column.text("LAST FAILURE", "reason"));
+                    Column.text("INSTANCE", InstanceRow::id),
+                    Column.text("STATE", InstanceRow::state),
+                    Column.text("AT", row -> row.facts().at()),
+                    Column.text("KEY", row -> row.facts().key()),
+                    Column.text("TYPE", row -> row.facts().type()),
+                    Column.millis("AGE", row -> row.facts().ageMs()),
+                    Column.text("LAST FAILURE", row -> row.facts().reason()));
 
     @Option(names = "--parked", description = "Only those with a parked stage.")
     private boolean parked;
@@ -67,15 +68,15 @@ abstract class InstancesCommand extends CliCommand {
     final int list(Session session, String pipeline, @Nullable String key, boolean newest) {
         return session.print(
                 PipelineOperations.instances(session, pipeline, query(session, key), newest),
-                new Table(COLUMNS.toArray(Column[]::new)));
+                new Table<>(COLUMNS));
     }
 
     final int find(Session session, String key) {
-        List<Column> columns = new ArrayList<>(COLUMNS);
-        columns.addFirst(Column.text("PIPELINE", "pipeline"));
+        List<Column<InstanceRow>> columns = new ArrayList<>(COLUMNS);
+        columns.addFirst(Column.text("PIPELINE", InstanceRow::pipeline));
         return session.print(
                 PipelineOperations.find(session, session.listedNamespace(), query(session, key)),
-                new Table(columns.toArray(Column[]::new)));
+                new Table<>(columns));
     }
 
     private InstanceQuery query(Session session, @Nullable String key) {

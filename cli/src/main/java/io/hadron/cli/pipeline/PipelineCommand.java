@@ -1,11 +1,10 @@
 package io.hadron.cli.pipeline;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Table;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
@@ -14,9 +13,13 @@ import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
+import io.hadron.operations.pipeline.CancelResult;
 import io.hadron.operations.pipeline.InstanceChoice;
+import io.hadron.operations.pipeline.InstanceHistory;
 import io.hadron.operations.pipeline.InstanceOrders;
 import io.hadron.operations.pipeline.PipelineOperations;
+import io.hadron.operations.pipeline.PipelineStatus;
+import io.hadron.operations.pipeline.RetryResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,12 +59,12 @@ public final class PipelineCommand {
         protected int run(Session session) {
             // A missing node is reported before a wrong name.
             HadronClient _ = session.client();
-            Report<List<ObjectNode>> report =
+            Report<List<PipelineStatus>> report =
                     pipeline == null
                             ? PipelineOperations.list(session, session.listedNamespace())
                             : PipelineOperations.listOne(session, session.pipeline(pipeline));
             if (!session.output().isTable()) {
-                return session.print(report, new Table());
+                return session.print(report, new Table<>());
             }
             session.output()
                     .print(
@@ -126,9 +129,9 @@ public final class PipelineCommand {
                                             details, PipelineOperations.values(session, name, id)));
                 }
             } else {
-                ObjectNode instance = PipelineOperations.instance(session, name, id);
+                InstanceHistory instance = PipelineOperations.instance(session, name, id);
                 if (values) {
-                    instance.set("values", PipelineOperations.values(session, name, id));
+                    instance = instance.withValues(PipelineOperations.values(session, name, id));
                 }
                 session.output().object(instance, Objects::toString);
             }
@@ -173,8 +176,7 @@ public final class PipelineCommand {
             return parked ? InstanceChoice.parked(stage, reason) : new InstanceChoice.Named(ids);
         }
 
-        static int print(Session session, Report<ObjectNode> report, String verb) {
-            long changed = report.json().path(verb).asLong();
+        static int print(Session session, Report<?> report, long changed, String verb) {
             String line =
                     Figures.count(changed)
                             + (changed == 1 ? " instance " : " instances ")
@@ -193,10 +195,9 @@ public final class PipelineCommand {
 
         @Override
         int run(Session session, String name) {
-            return print(
-                    session,
-                    new InstanceOrders(session, name).retry(choice(name), latest),
-                    "retried");
+            Report<RetryResult> report =
+                    new InstanceOrders(session, name).retry(choice(name), latest);
+            return print(session, report, report.json().retried(), "retried");
         }
     }
 
@@ -220,25 +221,24 @@ public final class PipelineCommand {
 
         @Override
         int run(Session session, String name) {
+            Report<CancelResult> report = cancel(session, name);
+            return print(session, report, report.json().cancelled(), "cancelled");
+        }
+
+        private Report<CancelResult> cancel(Session session, String name) {
             if (key != null) {
                 if (hasChoice()) {
                     throw OperationFailure.usage(
                             "--key chooses the instances by itself",
                             "leave out INSTANCE, --parked, --stage and --reason");
                 }
-                return print(
-                        session,
-                        new InstanceOrders(session, name).cancelKey(key, compensate),
-                        "cancelled");
+                return new InstanceOrders(session, name).cancelKey(key, compensate);
             }
             InstanceChoice choice = choice(name);
             if (choice instanceof InstanceChoice.Parked) {
                 Confirmation.ask(session, yes, "Cancel the parked instances of " + name + "?");
             }
-            return print(
-                    session,
-                    new InstanceOrders(session, name).cancel(choice, compensate),
-                    "cancelled");
+            return new InstanceOrders(session, name).cancel(choice, compensate);
         }
     }
 
@@ -264,7 +264,7 @@ public final class PipelineCommand {
             session.output()
                     .object(
                             new InstanceOrders(session, name).rerun(id, from, latest),
-                            run -> "Started " + name + " " + run.path("id").asText() + ".\n");
+                            run -> "Started " + name + " " + run.id() + ".\n");
             return ExitCode.OK;
         }
     }

@@ -1,10 +1,10 @@
 package io.hadron.cli.pipeline;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.pipeline.InstanceOrders;
 import io.hadron.operations.pipeline.Resolutions;
+import io.hadron.operations.pipeline.ResolveResult;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,7 +45,7 @@ final class ResolveCommand extends PipelineCommand.OfPipeline {
 
     @Override
     int run(Session session, String name) {
-        ObjectNode result =
+        ResolveResult result =
                 new InstanceOrders(session, name)
                         .resolve(id, stage, index, Resolutions.of(outputs, reject));
         String task = index == null ? stage : stage + "[" + index + "]";
@@ -60,7 +60,7 @@ final class ResolveCommand extends PipelineCommand.OfPipeline {
                                         + " "
                                         + id
                                         + " as "
-                                        + result.path("resolved").asText()
+                                        + result.resolved()
                                         + ".\n");
         return ExitCode.OK;
     }

@@ -1,11 +1,13 @@
 package io.hadron.cli.pipeline;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Report;
 import io.hadron.operations.pipeline.PipelineRun;
+import io.hadron.operations.pipeline.RunResult;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,7 +45,7 @@ final class RunCommand extends PipelineCommand.OfPipeline {
 
     @Override
     int run(Session session, String name) {
-        Report<ObjectNode> report =
+        Report<RunResult> report =
                 new PipelineRun(session, name, () -> true)
                         .start(
                                 new PipelineRun.Trigger(key, type, id),
@@ -54,14 +56,15 @@ final class RunCommand extends PipelineCommand.OfPipeline {
         return session.finish(report);
     }
 
-    private String text(ObjectNode result) {
-        String instance = result.path("pipeline").asText() + " " + result.path("id").asText();
+    private String text(RunResult result) {
+        String instance = result.pipeline() + " " + result.id();
         return wait
                 ? instance
                         + "  "
-                        + result.path("state").asText()
+                        + result.state()
                         + "\n"
-                        + ValuesText.ofOutputs(result.path("outputs"))
+                        + ValuesText.ofOutputs(
+                                Objects.requireNonNullElse(result.outputs(), Map.of()))
                 : "Published the event.\nNext: hadron pipeline show " + instance + "\n";
     }
 }

@@ -1,10 +1,14 @@
 package io.hadron.cli.pipeline;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.table.Table;
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.operations.data.RecordPreview;
+import io.hadron.operations.data.RecordRow;
+import io.hadron.operations.pipeline.InstanceValue;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The event and the outputs of an instance as text for people. */
 final class ValuesText {
@@ -12,23 +16,24 @@ final class ValuesText {
 
     private ValuesText() {}
 
-    static String of(InstanceDetails details, JsonNode values) {
+    static String of(InstanceDetails details, List<InstanceValue> values) {
         StringBuilder out = new StringBuilder("\nValues\n");
-        for (JsonNode value : values) {
-            String name = value.path("name").asText();
+        for (InstanceValue value : values) {
+            String name = value.name();
             List<String> readers =
                     details.info().stages().stream()
                             .map(InstanceInfo.Stage::name)
                             .filter(stage -> details.task(stage).inputs().contains(name))
                             .toList();
             out.append(name)
-                    .append(value.has("index") ? "[" + value.path("index").asInt() + "]" : "")
+                    .append(value.index() != null ? "[" + value.index() + "]" : "")
                     .append(readers.isEmpty() ? "" : ", input of " + String.join(", ", readers))
                     .append("\n  ")
                     .append(
-                            value.has("record")
-                                    ? record(value.path("record"))
-                                    : "not shown: " + Table.oneLine(value.path("missing").asText()))
+                            value.record() != null
+                                    ? record(value.record())
+                                    : "not shown: "
+                                            + Table.oneLine(String.valueOf(value.missing())))
                     .append('\n');
         }
         for (InstanceInfo.Stage stage : details.info().stages()) {
@@ -42,22 +47,30 @@ final class ValuesText {
         return out.toString();
     }
 
-    static String ofOutputs(JsonNode outputs) {
+    static String ofOutputs(Map<String, @Nullable Object> outputs) {
         StringBuilder out = new StringBuilder();
-        outputs.forEachEntry((name, output) -> {
-            if (!output.isArray()) {
-                out.append(name + "  " + record(output) + "\n");
-            }
-            for (int i = 0; output.isArray() && i < output.size(); i++) {
-                out.append(name + "[" + i + "]  " + record(output.path(i)) + "\n");
+        outputs.forEach((name, output) -> {
+            if (output instanceof List<?> list) {
+                for (int i = 0; i < list.size(); i++) {
+                    out.append(line(name + "[" + i + "]", list.get(i)));
+                }
+            } else {
+                out.append(line(name, output));
             }
         });
         return out.toString();
     }
 
-    private static String record(JsonNode record) {
-        String value = record.isNull() ? "(not shown)" : record.path("value").asText("(no value)");
-        return (record.has("valueEncoding") ? "(Base64) " : "")
+    private static String line(String name, @Nullable Object output) {
+        return name
+                + "  "
+                + (output instanceof RecordPreview shown ? record(shown.record()) : "(not shown)")
+                + "\n";
+    }
+
+    private static String record(RecordRow record) {
+        String value = record.contents().value().asText("(no value)");
+        return (record.contents().valueEncoding() != null ? "(Base64) " : "")
                 + Table.oneLine(value.substring(0, Math.min(value.length(), SHOWN)))
                 + (value.length() > SHOWN ? " (cut; -o json shows up to 1 MiB)" : "");
     }

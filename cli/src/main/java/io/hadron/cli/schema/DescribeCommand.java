@@ -18,6 +18,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.connector.AccountStatus;
 import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.operations.job.JobRow;
+import io.hadron.operations.pipeline.PipelineStatus;
 import io.hadron.operations.schema.ObjectOperations;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class DescribeCommand extends CliCommand {
 
     private static String statusText(Object status) {
         return switch (status) {
-            case ObjectNode pipeline when pipeline.has("stages") -> "\n" + PipelineText.of(pipeline);
+            case PipelineStatus pipeline -> "\n" + PipelineText.of(pipeline);
             case ConnectorRow connector -> "\n" + ConnectorText.of(connector);
             case JobRow job -> "\n" + JobText.of(job);
             case AccountStatus account -> "\n" + ConnectorText.account(account);

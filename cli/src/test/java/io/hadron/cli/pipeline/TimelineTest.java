@@ -9,7 +9,7 @@ import io.hadron.client.admin.InstanceInfo.Output;
 import io.hadron.client.admin.InstanceInfo.Stage;
 import io.hadron.client.admin.InstanceInfo.Step;
 import io.hadron.client.admin.PipelineInfo;
-import io.hadron.operations.pipeline.PipelineJson;
+import io.hadron.operations.pipeline.PipelineStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -151,7 +151,7 @@ class TimelineTest {
 
     @Test
     void theListAsksForNoWorkerOfAWait() {
-        assertThat(PipelineText.of(PipelineJson.of(FIGURES)).replaceAll(" +", " "))
+        assertThat(PipelineText.of(PipelineStatus.of(FIGURES)).replaceAll(" +", " "))
                 .contains("3 waiting", "4 compensated", "5 ignored as duplicate", "6 unclaimed")
                 .endsWith("approval - - 3 0 0 7 0 - -\n");
     }

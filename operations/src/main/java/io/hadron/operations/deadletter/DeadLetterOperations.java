@@ -1,16 +1,15 @@
 package io.hadron.operations.deadletter;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Backlog;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,18 +28,18 @@ public final class DeadLetterOperations {
     private DeadLetterOperations() {}
 
     /** Lists the groups and pipelines with a dead-letter stream; an empty namespace = all. */
-    public static List<ObjectNode> list(Call call, String namespace) {
+    public static List<DeadLetterQueue> list(Call call, String namespace) {
         return list(call, namespace, call.admin().groups(namespace), MOST_READ);
     }
 
     /** Lists them cheaply, for a caller that asks again and again. */
-    public static List<ObjectNode> poll(Call call, String namespace, List<GroupInfo> groups) {
+    public static List<DeadLetterQueue> poll(Call call, String namespace, List<GroupInfo> groups) {
         return list(call, namespace, groups, MOST_READ_BY_POLLS);
     }
 
-    private static List<ObjectNode> list(
+    private static List<DeadLetterQueue> list(
             Call call, String namespace, List<GroupInfo> groups, long mostRead) {
-        List<ObjectNode> rows = new ArrayList<>();
+        List<DeadLetterQueue> rows = new ArrayList<>();
         for (GroupInfo group : groups) {
             if (!group.deadLetter().isEmpty()) {
                 addRow(rows, call, LetterOwner.of(group), groups, mostRead);
@@ -54,7 +53,7 @@ public final class DeadLetterOperations {
     }
 
     private static void addRow(
-            List<ObjectNode> rows,
+            List<DeadLetterQueue> rows,
             Call call,
             LetterOwner owner,
             List<GroupInfo> all,
@@ -69,7 +68,7 @@ public final class DeadLetterOperations {
         }
     }
 
-    private static ObjectNode row(
+    private static DeadLetterQueue row(
             Call call, LetterOwner owner, List<GroupInfo> all, long mostRead) {
         String stream = owner.letters();
         long records = records(call, stream, mostRead);
@@ -83,14 +82,13 @@ public final class DeadLetterOperations {
                         .mapToLong(GroupInfo::lag)
                         .findFirst()
                         .orElseGet(() -> withoutMemory(call, owner, records));
-        ObjectNode row =
-                Json.object()
-                        .put("namespace", owner.namespace())
-                        .put("group", owner.pipeline() ? "" : owner.name())
-                        .put("stream", stream)
-                        .put("records", records)
-                        .put("toRedrive", waiting);
-        return owner.pipeline() ? row.put("pipeline", owner.name()) : row;
+        return new DeadLetterQueue(
+                owner.namespace(),
+                owner.pipeline() ? "" : owner.name(),
+                stream,
+                records,
+                waiting,
+                owner.pipeline() ? owner.name() : null);
     }
 
     /** The group that remembers the redrives may only be hidden from the caller. */
@@ -109,7 +107,8 @@ public final class DeadLetterOperations {
     }
 
     /** Passes the owner's oldest letters to {@code each}, at most {@code count}. */
-    public static void show(Call call, LetterOwner owner, long count, Consumer<ObjectNode> each) {
+    public static void show(
+            Call call, LetterOwner owner, long count, Consumer<DeadLetterRow> each) {
         RecordJson records = new RecordJson(false);
         AtomicLong shown = new AtomicLong();
         if (count > 0) {
@@ -117,7 +116,7 @@ public final class DeadLetterOperations {
                     .show(
                             null,
                             null,
-                            records::of,
+                            letter -> RecordPreview.whole(records.row(letter)),
                             letter -> {
                                 each.accept(letter);
                                 return shown.incrementAndGet() < count;
@@ -129,21 +128,20 @@ public final class DeadLetterOperations {
      * Sends letters back, each only once. The call receives the reason for each letter that is
      * kept. When the time is over, the answer has {@code more} and a {@code cursor}.
      */
-    public static Report<ObjectNode> redrive(
+    public static Report<RedriveResult> redrive(
             Call call, LetterOwner owner, RedriveOrder order, Allowance allowance) {
         return redrive(call, owner, order, allowance, new SentBefore());
     }
 
     /** Runs one part of a redrive, which continues the searches of the earlier parts. */
-    public static Report<ObjectNode> redrive(
+    public static Report<RedriveResult> redrive(
             Call call,
             LetterOwner owner,
             RedriveOrder order,
             Allowance allowance,
             SentBefore sentBefore) {
-        ObjectNode result = new Redriving(call, owner, order, allowance, sentBefore).run();
-        return Report.of(result)
-                .withShortfallIf(result.path("kept").asLong() > 0, FailureKind.FAILED);
+        RedriveResult result = new Redriving(call, owner, order, allowance, sentBefore).run();
+        return Report.of(result).withShortfallIf(result.kept() > 0, FailureKind.FAILED);
     }
 
     /**
@@ -151,7 +149,7 @@ public final class DeadLetterOperations {
      *
      * @param confirm receives their number, and throws to keep them
      */
-    public static ObjectNode purge(Call call, LetterOwner owner, LongConsumer confirm) {
+    public static PurgeResult purge(Call call, LetterOwner owner, LongConsumer confirm) {
         String stream = owner.letters();
         long records = records(call, stream, MOST_READ);
         confirm.accept(records);
@@ -163,10 +161,7 @@ public final class DeadLetterOperations {
                             >= before.committedEnd();
         }
         long purged = all ? records : Math.max(0, records - records(call, stream, MOST_READ));
-        return Json.object()
-                .put(owner.kind(), owner.fullName())
-                .put("stream", stream)
-                .put("purged", purged);
+        return new PurgeResult(LetterOwnerName.of(owner), stream, purged);
     }
 
     private static long records(Call call, String stream, long mostRead) {

@@ -1,8 +1,8 @@
 package io.hadron.operations.deadletter;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
-import io.hadron.operations.Json;
+import io.hadron.operations.data.RecordContents;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.proto.batch.WorkIds;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -94,43 +94,32 @@ final class DeadLetters {
         return text.substring(0, Math.min(text.length(), LONGEST_REASON));
     }
 
-    static ObjectNode json(Message message, ObjectNode record) {
-        ObjectNode node =
-                Json.object()
-                        .put("stream", message.stream())
-                        .put("partition", message.partition())
-                        .put("offset", message.offset())
-                        .put("timestamp", message.timestamp());
-        node.putObject("origin")
-                .put("stream", text(message, STREAM))
-                .put("partition", number(message, PARTITION))
-                .put("offset", number(message, OFFSET))
-                .put("group", text(message, GROUP))
-                .put("timestamp", originalTimestamp(message));
-        node.put("attempts", number(message, ATTEMPTS))
-                .put("cause", text(message, CAUSE))
-                .put("reason", text(message, REASON));
-        if (isOfPipeline(message)) {
-            node.put("stage", text(message, STAGE));
-        }
-        for (String field :
-                new String[] {
-                    "key", "keyEncoding", "value", "valueEncoding", "cut", "valueBytes"
-                }) {
-            if (record.has(field)) {
-                node.set(field, record.get(field));
-            }
-        }
-        ObjectNode headers = Json.object();
-        record.path("headers")
-                .properties()
-                .forEach(header -> {
-                    if (!OWN.contains(header.getKey())) {
-                        headers.set(header.getKey(), header.getValue());
-                    }
-                });
-        node.set("headers", headers);
-        return node.put("letter", Letter.of(message).toString());
+    static DeadLetterRow row(Message message, RecordPreview preview, String state) {
+        RecordContents contents = preview.record().contents();
+        return new DeadLetterRow(
+                message.stream(),
+                message.partition(),
+                message.offset(),
+                message.timestamp(),
+                new DeadLetterRow.Origin(
+                        text(message, STREAM),
+                        number(message, PARTITION),
+                        number(message, OFFSET),
+                        text(message, GROUP),
+                        originalTimestamp(message)),
+                number(message, ATTEMPTS),
+                text(message, CAUSE),
+                text(message, REASON),
+                isOfPipeline(message) ? text(message, STAGE) : null,
+                contents.key(),
+                contents.keyEncoding(),
+                contents.value(),
+                contents.valueEncoding(),
+                preview.cut(),
+                preview.valueBytes(),
+                contents.headers().deepCopy().remove(OWN),
+                Letter.of(message).toString(),
+                state);
     }
 
     private static String text(Message message, String name) {

@@ -1,12 +1,11 @@
 package io.hadron.operations.deadletter;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Call;
-import io.hadron.operations.Json;
 import io.hadron.operations.data.Backlog;
+import io.hadron.operations.data.RecordPreview;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,8 +50,8 @@ public final class LetterPages {
     public void show(
             @Nullable String reason,
             @Nullable String state,
-            Function<Message, ObjectNode> form,
-            Predicate<ObjectNode> wantsMore) {
+            Function<Message, RecordPreview> form,
+            Predicate<DeadLetterRow> wantsMore) {
         if (LetterStates.WAITING.equals(state)) {
             left.all()
                     .forEach(span ->
@@ -65,9 +64,7 @@ public final class LetterPages {
             String found = states.of(Letter.of(letter));
             boolean wanted =
                     state == null || found.equals(state) || found.equals(LetterStates.UNKNOWN);
-            return !wanted
-                    || wantsMore.test(
-                            DeadLetters.json(letter, form.apply(letter)).put("state", found));
+            return !wanted || wantsMore.test(DeadLetters.row(letter, form.apply(letter), found));
         });
     }
 
@@ -75,41 +72,30 @@ public final class LetterPages {
      * Counts the letters by reason, the most frequent first. Those of unknown state count as
      * waiting.
      */
-    public ObjectNode reasons() {
-        Map<String, ObjectNode> reasons = new LinkedHashMap<>();
-        ObjectNode all = Json.object().put("letters", 0).put("waiting", 0);
+    public LetterReasons reasons() {
+        Map<String, LetterReasons.Count> reasons = new LinkedHashMap<>();
         read(letter -> {
-            ObjectNode row =
-                    reasons.computeIfAbsent(
-                            DeadLetters.reason(letter),
-                            reason ->
-                                    Json.object()
-                                            .put("reason", reason)
-                                            .put(
-                                                    "cause",
-                                                    DeadLetters.shortText(
-                                                            letter, DeadLetters.CAUSE)));
-            boolean waits = !states.of(Letter.of(letter)).equals(LetterStates.SENT);
-            count(all, waits);
-            count(row, waits);
-            long time = letter.timestamp();
-            row.put("firstMs", Math.min(time, row.path("firstMs").asLong(time)));
-            row.put("lastMs", Math.max(time, row.path("lastMs").asLong(time)));
+            LetterReasons.Count one = count(letter);
+            reasons.merge(one.reason(), one, LetterReasons.Count::plus);
             return reasons.size() < MOST_REASONS;
         });
-        all.putArray("reasons")
-                .addAll(
-                        reasons.values().stream()
-                                .sorted(
-                                        Comparator.comparingLong(
-                                                row -> -row.path("letters").asLong()))
-                                .toList());
-        return all.put("complete", left.isEmpty());
+        return new LetterReasons(
+                reasons.values().stream().mapToLong(LetterReasons.Count::letters).sum(),
+                reasons.values().stream().mapToLong(LetterReasons.Count::waiting).sum(),
+                reasons.values().stream()
+                        .sorted(Comparator.comparingLong(row -> -row.letters()))
+                        .toList(),
+                left.isEmpty());
     }
 
-    private static void count(ObjectNode row, boolean waits) {
-        row.put("letters", row.path("letters").asLong() + 1);
-        row.put("waiting", row.path("waiting").asLong() + (waits ? 1 : 0));
+    private LetterReasons.Count count(Message letter) {
+        return new LetterReasons.Count(
+                DeadLetters.reason(letter),
+                DeadLetters.shortText(letter, DeadLetters.CAUSE),
+                1,
+                states.of(Letter.of(letter)).equals(LetterStates.SENT) ? 0 : 1,
+                letter.timestamp(),
+                letter.timestamp());
     }
 
     private void read(Predicate<Message> wantsMore) {

@@ -1,19 +1,16 @@
 package io.hadron.operations.deadletter;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
@@ -51,8 +48,8 @@ final class Redriving {
     private final RedriveProgress progress;
     private final PassedLetters passed;
     private final LetterSender sender;
-    private final ArrayNode sentLetters = Json.array();
-    private final ArrayNode keptLetters = Json.array();
+    private final List<String> sentLetters = new ArrayList<>();
+    private final List<RedriveResult.Kept> keptLetters = new ArrayList<>();
     private long sent;
     private long kept;
     private boolean toldOfWait;
@@ -75,7 +72,7 @@ final class Redriving {
         this.sender = new LetterSender(call, owner, order.target(), allowance, sentBefore);
     }
 
-    ObjectNode run() {
+    RedriveResult run() {
         LetterStates states = look();
         long sentBefore =
                 order.cursor().isEmpty()
@@ -85,17 +82,16 @@ final class Redriving {
                                 .count()
                         : 0;
         takeTurns(states);
-        ObjectNode result =
-                Json.object()
-                        .put(owner.kind(), owner.fullName())
-                        .put("from", owner.letters())
-                        .put("redriven", sent)
-                        .put("kept", kept)
-                        .put("sentBefore", sentBefore)
-                        .put("more", hasMore());
-        result.set("sentLetters", sentLetters);
-        result.set("keptLetters", keptLetters);
-        return hasMore() ? result.put("cursor", progress.cursor(sent)) : result;
+        return new RedriveResult(
+                LetterOwnerName.of(owner),
+                owner.letters(),
+                sent,
+                kept,
+                sentBefore,
+                hasMore(),
+                sentLetters,
+                keptLetters,
+                hasMore() ? progress.cursor(sent) : null);
     }
 
     private long wanted() {
@@ -133,7 +129,7 @@ final class Redriving {
 
     private void join() {
         try (Puller<Message> puller =
-                        Pulling.messages(
+                        ClientTools.pullMessages(
                                 call.client()
                                         .subscription(owner.letters())
                                         .group(owner.memory())
@@ -347,10 +343,7 @@ final class Redriving {
         passed.keep(Letter.of(letter), claim);
         call.say("kept " + LetterSender.nameOf(letter) + ": " + reason);
         if (kept++ < MOST_LISTED) {
-            keptLetters
-                    .addObject()
-                    .put("letter", Letter.of(letter).toString())
-                    .put("reason", reason);
+            keptLetters.add(new RedriveResult.Kept(Letter.of(letter).toString(), reason));
         }
     }
 

@@ -2,9 +2,9 @@ package io.hadron.operations.finding;
 
 import static io.hadron.operations.finding.Finding.counted;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.core.model.Names;
+import io.hadron.operations.deadletter.DeadLetterQueue;
 import io.hadron.operations.deadletter.LetterOwner;
 import io.hadron.operations.finding.Finding.Kind;
 import java.time.Duration;
@@ -125,12 +125,10 @@ final class FlowFindings {
     /**
      * Takes the rows of {@code dlq list}. Offsets do not tell the owners on a shared stream apart.
      */
-    static List<Finding> ofLetters(List<ObjectNode> rows, List<GroupInfo> groups) {
+    static List<Finding> ofLetters(List<DeadLetterQueue> rows, List<GroupInfo> groups) {
         Map<String, Long> owners =
                 rows.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        row -> row.path("stream").asText(), Collectors.counting()));
+                        .collect(Collectors.groupingBy(row -> row.stream(), Collectors.counting()));
         Set<String> withoutLetters =
                 groups.stream()
                         .filter(group ->
@@ -141,14 +139,14 @@ final class FlowFindings {
                         .map(group -> "Group/" + group.namespace() + "/" + group.name())
                         .collect(Collectors.toSet());
         List<Finding> found = new ArrayList<>();
-        for (ObjectNode row : rows) {
-            boolean pipeline = row.has("pipeline");
+        for (DeadLetterQueue row : rows) {
+            boolean pipeline = row.pipeline() != null;
             String kind = pipeline ? "pipeline" : "group";
-            String name = row.path("namespace").asText() + "/" + row.path(kind).asText();
+            String name = row.namespace() + "/" + row.owner();
             String object = (pipeline ? "Pipeline/" : "Group/") + name;
-            String stream = row.path("stream").asText();
+            String stream = row.stream();
             boolean shared = owners.getOrDefault(stream, 0L) > 1;
-            long count = row.path("toRedrive").asLong();
+            long count = row.toRedrive();
             if (count > 0 && !(shared && withoutLetters.contains(object))) {
                 found.add(
                         Kind.DEAD_LETTERS

@@ -1,6 +1,5 @@
 package io.hadron.operations.pipeline;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.admin.InstanceDetails;
@@ -12,7 +11,6 @@ import io.hadron.core.model.Names;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import java.util.List;
@@ -20,6 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,18 +34,17 @@ public record InstanceOrders(Call call, String name) {
      *
      * @param latest whether the instances move to the newest revision
      */
-    public Report<ObjectNode> retry(InstanceChoice choice, boolean latest) {
+    public Report<RetryResult> retry(InstanceChoice choice, boolean latest) {
         return switch (choice) {
             case InstanceChoice.Named(List<String> ids) ->
-                    each("retried", ids, id -> retryOne(id, latest));
+                    each(this::retried, ids, id -> retryOne(id, latest));
             case InstanceChoice.Parked(String stage) when latest ->
                     revised(admin().retryParkedLatest(name, stage));
             case InstanceChoice.Parked(String stage) ->
-                    parked("retried", admin().retryParked(name, stage));
+                    retried(parked("can only be cancelled", admin().retryParked(name, stage)));
             case InstanceChoice.ParkedFor chosen when latest -> revised(retryLatest(chosen));
             case InstanceChoice.ParkedFor chosen ->
-                    Report.of(
-                            about().put("retried", change(chosen, id -> admin().retry(name, id))));
+                    retried(change(chosen, id -> admin().retry(name, id)));
         };
     }
 
@@ -91,13 +89,10 @@ public record InstanceOrders(Call call, String name) {
         return new Retried(changed, unfit.get(), Objects.requireNonNullElse(reason.get(), ""));
     }
 
-    private Report<ObjectNode> revised(Retried retried) {
+    private Report<RetryResult> revised(Retried retried) {
         long unfit = retried.unfit();
-        Report<ObjectNode> report =
-                Report.of(
-                        about().put("retried", retried.changed())
-                                .put("unfit", unfit)
-                                .put("unfitReason", retried.unfitReason()));
+        Report<RetryResult> report =
+                Report.of(new RetryResult(name, retried.changed(), unfit, retried.unfitReason()));
         if (unfit == 0) {
             return report;
         }
@@ -116,11 +111,11 @@ public record InstanceOrders(Call call, String name) {
      *
      * @param compensate whether their onFailure stages run first
      */
-    public Report<ObjectNode> cancel(InstanceChoice choice, boolean compensate) {
+    public Report<CancelResult> cancel(InstanceChoice choice, boolean compensate) {
         return switch (choice) {
             case InstanceChoice.Named(List<String> ids) ->
                     each(
-                            "cancelled",
+                            this::cancelled,
                             ids,
                             id -> {
                                 cancelOne(id, compensate);
@@ -130,11 +125,12 @@ public record InstanceOrders(Call call, String name) {
                             });
             case InstanceChoice.Parked(String stage) ->
                     explained(
-                            parked(
-                                    "cancelled",
-                                    compensate
-                                            ? admin().compensateParked(name, stage)
-                                            : admin().cancelParked(name, stage)),
+                            cancelled(
+                                    parked(
+                                            "are compensating already",
+                                            compensate
+                                                    ? admin().compensateParked(name, stage)
+                                                    : admin().cancelParked(name, stage))),
                             compensate);
             case InstanceChoice.ParkedFor chosen ->
                     explained(cancelFor(chosen, compensate), compensate);
@@ -142,7 +138,7 @@ public record InstanceOrders(Call call, String name) {
     }
 
     /** Ends the open instances of a key. Fails if there is none. */
-    public Report<ObjectNode> cancelKey(String key, boolean compensate) {
+    public Report<CancelResult> cancelKey(String key, boolean compensate) {
         List<String> ids = admin().cancelKey(name, key, compensate);
         if (ids.isEmpty()) {
             throw new OperationFailure(
@@ -155,18 +151,19 @@ public record InstanceOrders(Call call, String name) {
         if (compensate && ids.size() == 1) {
             call.say(name + " " + ids.getFirst() + " " + compensation(ids.getFirst()));
         }
-        ObjectNode result = about().put("cancelled", ids.size());
-        ids.stream().limit(InstanceFilter.ALL.limit()).forEach(result.putArray("instances")::add);
+        var result =
+                new CancelResult(
+                        name, ids.size(), ids.stream().limit(InstanceFilter.ALL.limit()).toList());
         return explained(Report.of(result), compensate && ids.size() > 1);
     }
 
-    private Report<ObjectNode> cancelFor(InstanceChoice.ParkedFor chosen, boolean compensate) {
+    private Report<CancelResult> cancelFor(InstanceChoice.ParkedFor chosen, boolean compensate) {
         Predicate<String> order =
                 id -> {
                     cancelOne(id, compensate);
                     return true;
                 };
-        return Report.of(about().put("cancelled", change(chosen, order)));
+        return cancelled(change(chosen, order));
     }
 
     private void cancelOne(String id, boolean compensate) {
@@ -177,9 +174,9 @@ public record InstanceOrders(Call call, String name) {
         }
     }
 
-    private Report<ObjectNode> explained(Report<ObjectNode> report, boolean compensate) {
+    private Report<CancelResult> explained(Report<CancelResult> report, boolean compensate) {
         return report.withNoteIf(
-                compensate && report.json().path("cancelled").asLong() > 0,
+                compensate && report.json().cancelled() > 0,
                 "Instances stay open until their running attempts and onFailure stages have ended. Where no such stage applies, nothing is compensated. See hadron pipeline instances "
                         + name
                         + " --open");
@@ -203,7 +200,7 @@ public record InstanceOrders(Call call, String name) {
      *
      * @param index of the item; null = the stage has no items
      */
-    public ObjectNode resolve(
+    public ResolveResult resolve(
             String id, String stage, @Nullable Integer index, StageOutcome outcome) {
         if (index != null && index < 0) {
             throw OperationFailure.usage("--index is negative", "the first item has --index 0");
@@ -222,11 +219,7 @@ public record InstanceOrders(Call call, String name) {
                     "A rejected stage stays parked unless an onFailure stage takes over. Then retry it, or cancel the instance with --compensate. See "
                             + show(id));
         }
-        return about().put("id", id)
-                .put("stage", stage)
-                .put("index", index)
-                .put("resolved", done ? "done" : "rejected")
-                .put("alreadyApplied", !changed);
+        return new ResolveResult(name, id, stage, index, done ? "done" : "rejected", !changed);
     }
 
     /** A failure to look must not hide the success of an order. */
@@ -239,7 +232,7 @@ public record InstanceOrders(Call call, String name) {
     }
 
     /** Runs an ended instance again from a stage; empty = all stages. */
-    public ObjectNode rerun(String id, String from, boolean latest) {
+    public RerunResult rerun(String id, String from, boolean latest) {
         InstanceInfo before = from.isEmpty() ? null : admin().instance(name, id);
         String run =
                 latest
@@ -251,7 +244,7 @@ public record InstanceOrders(Call call, String name) {
                             + from
                             + " do not run again, even if the compensation has undone their work");
         }
-        return about().put("id", run);
+        return new RerunResult(name, run);
     }
 
     /** A revision that does not fit shares its error code with other refusals. */
@@ -269,22 +262,21 @@ public record InstanceOrders(Call call, String name) {
         return new InstanceSearch(call, name).change(chosen, order);
     }
 
-    private Report<ObjectNode> parked(String verb, long changed) {
+    private long parked(String otherwise, long changed) {
         if (changed == 0 && admin().describe(name).instances().parked() > 0) {
             call.say(
                     "The parked instances are at other stages, or "
-                            + (verb.equals("retried")
-                                    ? "can only be cancelled"
-                                    : "are compensating already")
+                            + otherwise
                             + ": hadron pipeline instances "
                             + name
                             + " --parked");
         }
-        return Report.of(about().put(verb, changed));
+        return changed;
     }
 
     /** An instance that cannot be changed does not stop the others. Throws if none is changed. */
-    private Report<ObjectNode> each(String verb, List<String> ids, Consumer<String> change) {
+    private <T> Report<T> each(
+            LongFunction<Report<T>> answer, List<String> ids, Consumer<String> change) {
         long changed = 0;
         RuntimeException failure = null;
         for (String id : ids) {
@@ -304,7 +296,7 @@ public record InstanceOrders(Call call, String name) {
         if (failure != null && changed == 0) {
             throw failure;
         }
-        Report<ObjectNode> report = Report.of(about().put(verb, changed));
+        Report<T> report = answer.apply(changed);
         return failure == null ? report : report.withFailure(failure);
     }
 
@@ -312,8 +304,12 @@ public record InstanceOrders(Call call, String name) {
         return "hadron pipeline show " + name + " " + id;
     }
 
-    private ObjectNode about() {
-        return Json.object().put("pipeline", name);
+    private Report<RetryResult> retried(long count) {
+        return Report.of(new RetryResult(name, count, null, null));
+    }
+
+    private Report<CancelResult> cancelled(long count) {
+        return Report.of(new CancelResult(name, count, null));
     }
 
     private PipelineAdmin admin() {

@@ -1,12 +1,10 @@
 package io.hadron.operations.pipeline;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
@@ -16,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
@@ -25,7 +24,6 @@ record InstanceSearch(Call call, String pipeline) {
     private static final int PAGE = 200;
     private static final int ORDERS_AT_ONCE = 16;
     private static final int MOST_REASONS = 1_000;
-    private static final int EXAMPLES = 5;
     private static final Duration COUNTING = Duration.ofSeconds(5);
     private static final Comparator<InstanceInfo> OLDEST_FIRST =
             Comparator.comparing(InstanceInfo::started)
@@ -50,46 +48,31 @@ record InstanceSearch(Call call, String pipeline) {
     }
 
     /** An instance counts once for each of its parked stages. */
-    ObjectNode failures(String stage) {
+    ParkedReasons failures(String stage) {
         Deadline deadline = Deadline.after(COUNTING);
-        Map<List<String>, ObjectNode> reasons = new LinkedHashMap<>();
-        ObjectNode result = Json.object().put("parked", 0).put("complete", true);
+        Map<List<String>, ParkedReasons.Count> reasons = new LinkedHashMap<>();
+        AtomicLong parked = new AtomicLong();
+        AtomicBoolean complete = new AtomicBoolean(true);
         visitParked(
                 stage,
                 info -> {
-                    increment(result, "parked");
+                    parked.incrementAndGet();
                     for (String at : stage.isEmpty() ? Stages.parked(info) : List.of(stage)) {
-                        count(reasons, at, info);
+                        String reason = Stages.reason(info, at);
+                        reasons.merge(
+                                List.of(at, reason),
+                                new ParkedReasons.Count(at, reason, 1, List.of(info.id())),
+                                ParkedReasons.Count::plus);
                     }
-                    boolean more = !deadline.isOver() && reasons.size() < MOST_REASONS;
-                    result.put("complete", more);
-                    return more;
+                    complete.set(!deadline.isOver() && reasons.size() < MOST_REASONS);
+                    return complete.get();
                 });
-        result.putArray("reasons")
-                .addAll(
-                        reasons.values().stream()
-                                .sorted(
-                                        Comparator.comparingLong(
-                                                row -> -row.path("count").asLong()))
-                                .toList());
-        return result;
-    }
-
-    private static void count(
-            Map<List<String>, ObjectNode> reasons, String stage, InstanceInfo info) {
-        String reason = Stages.reason(info, stage);
-        ObjectNode row =
-                reasons.computeIfAbsent(
-                        List.of(stage, reason),
-                        _ -> Json.object().put("stage", stage).put("reason", reason));
-        increment(row, "count");
-        if (row.path("instances").size() < EXAMPLES) {
-            row.withArrayProperty("instances").add(info.id());
-        }
-    }
-
-    private static void increment(ObjectNode node, String field) {
-        node.put(field, node.path(field).asLong() + 1);
+        return new ParkedReasons(
+                parked.get(),
+                complete.get(),
+                reasons.values().stream()
+                        .sorted(Comparator.comparingLong(row -> -row.count()))
+                        .toList());
     }
 
     /** Gives an order to every match, and returns the number for which it returned true. */

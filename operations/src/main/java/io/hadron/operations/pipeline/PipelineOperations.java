@@ -1,7 +1,5 @@
 package io.hadron.operations.pipeline;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.FoundInstances;
 import io.hadron.client.admin.InstanceFilter;
@@ -12,7 +10,6 @@ import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Report;
 import java.util.List;
@@ -23,17 +20,17 @@ public final class PipelineOperations {
     private PipelineOperations() {}
 
     /** Lists the pipelines of a namespace; empty = all. */
-    public static Report<List<ObjectNode>> list(Call call, String namespace) {
+    public static Report<List<PipelineStatus>> list(Call call, String namespace) {
         return report(call.admin().pipelines().list(namespace));
     }
 
-    public static Report<List<ObjectNode>> listOne(Call call, String name) {
+    public static Report<List<PipelineStatus>> listOne(Call call, String name) {
         return report(List.of(call.admin().pipelines().describe(name)));
     }
 
-    private static Report<List<ObjectNode>> report(List<PipelineInfo> all) {
+    private static Report<List<PipelineStatus>> report(List<PipelineInfo> all) {
         boolean incomplete = all.stream().anyMatch(info -> !info.unanswered().isEmpty());
-        return Report.of(all.stream().map(PipelineJson::of).toList())
+        return Report.of(all.stream().map(PipelineStatus::of).toList())
                 .withNoteIf(
                         all.isEmpty(),
                         "There are no pipelines. Apply a document of kind Pipeline; hadron demo pipeline shows one.")
@@ -43,7 +40,7 @@ public final class PipelineOperations {
                 .withShortfallIf(incomplete, FailureKind.UNAVAILABLE);
     }
 
-    public static Report<List<ObjectNode>> instances(
+    public static Report<List<InstanceRow>> instances(
             Call call, String name, InstanceFilter filter) {
         return instances(call, name, new InstanceQuery(filter, InstanceScope.ANY, null), false);
     }
@@ -53,7 +50,7 @@ public final class PipelineOperations {
      *
      * @param newest true = the newest of all partitions first; a reason implies it
      */
-    public static Report<List<ObjectNode>> instances(
+    public static Report<List<InstanceRow>> instances(
             Call call, String name, InstanceQuery query, boolean newest) {
         int limit = query.limit();
         List<InstanceInfo> found =
@@ -62,8 +59,8 @@ public final class PipelineOperations {
                         : call.admin()
                                 .pipelines()
                                 .instances(name, query.upTo(limit + 1), query.scope());
-        List<ObjectNode> rows =
-                found.stream().limit(limit).map(info -> InstanceJson.row(name, info)).toList();
+        List<InstanceRow> rows =
+                found.stream().limit(limit).map(info -> InstanceRow.of(name, info)).toList();
         return cut(rows, found.size() > limit, limit);
     }
 
@@ -72,16 +69,16 @@ public final class PipelineOperations {
      *
      * @param namespace empty = all
      */
-    public static Report<List<ObjectNode>> find(Call call, String namespace, InstanceQuery query) {
+    public static Report<List<InstanceRow>> find(Call call, String namespace, InstanceQuery query) {
         int limit = query.limit();
         // Nodes apply only the filter here, so a small limit would hide matches.
         boolean narrowed = query.reason() != null || !query.scope().equals(InstanceScope.ANY);
         int searched = narrowed ? Math.max(limit, InstanceFilter.ALL.limit()) : limit;
         FoundInstances found = call.admin().pipelines().find(namespace, query.upTo(searched));
-        List<ObjectNode> rows =
+        List<InstanceRow> rows =
                 found.matches().stream()
                         .filter(match -> query.matches(match.instance()))
-                        .map(match -> InstanceJson.row(match.pipeline(), match.instance()))
+                        .map(match -> InstanceRow.of(match.pipeline(), match.instance()))
                         .toList();
         return cut(
                         rows.stream().limit(limit).toList(),
@@ -98,7 +95,7 @@ public final class PipelineOperations {
                                 + ". An event that is not read yet has none, and ended ones are kept only up to the pipeline's history.");
     }
 
-    private static Report<List<ObjectNode>> cut(List<ObjectNode> rows, boolean more, int limit) {
+    private static Report<List<InstanceRow>> cut(List<InstanceRow> rows, boolean more, int limit) {
         return Report.of(rows)
                 .withNoteIf(
                         more,
@@ -108,12 +105,12 @@ public final class PipelineOperations {
     }
 
     /** Counts the instances that are parked at a stage by their reasons; empty = at any stage. */
-    public static ObjectNode failures(Call call, String name, String stage) {
+    public static ParkedReasons failures(Call call, String name, String stage) {
         return new InstanceSearch(call, name).failures(stage);
     }
 
     /** Returns the instance of a record in each pipeline of its stream, or the state NONE. */
-    public static List<ObjectNode> instancesOf(Call call, ObjectRef stream, String id) {
+    public static List<RecordInstance> instancesOf(Call call, ObjectRef stream, String id) {
         var _ = call.admin().metadata(List.of(stream.namespace() + "/" + stream.name()));
         return call.admin().get("Pipeline", stream.namespace(), "").stream()
                 .filter(object ->
@@ -125,39 +122,31 @@ public final class PipelineOperations {
                 .toList();
     }
 
-    private static ObjectNode rowOrNone(Call call, String name, String id) {
+    private static RecordInstance rowOrNone(Call call, String name, String id) {
         try {
-            return InstanceJson.row(name, call.admin().pipelines().instance(name, id));
+            return InstanceRow.of(name, call.admin().pipelines().instance(name, id));
         } catch (HadronException.NotFound e) {
-            return about(name).put("state", "NONE");
+            return new RecordInstance.None(name, "NONE");
         }
     }
 
     /** Returns an instance with its stages and its timeline. */
-    public static ObjectNode instance(Call call, String name, String id) {
-        return InstanceJson.whole(name, call.admin().pipelines().details(name, id));
+    public static InstanceHistory instance(Call call, String name, String id) {
+        return InstanceHistory.of(name, call.admin().pipelines().details(name, id));
     }
 
     /** Returns the event and the outputs of an instance, as far as the caller may consume them. */
-    public static ArrayNode values(Call call, String name, String id) {
-        return Json.array()
-                .addAll(
-                        call.admin().pipelines().values(name, id).stream()
-                                .map(InstanceJson::value)
-                                .toList());
+    public static List<InstanceValue> values(Call call, String name, String id) {
+        return call.admin().pipelines().values(name, id).stream().map(InstanceValue::of).toList();
     }
 
-    public static ObjectNode pause(Call call, String name) {
+    public static PipelinePause pause(Call call, String name) {
         call.admin().pipelines().pause(name);
-        return about(name).put("paused", true);
+        return new PipelinePause(name, true);
     }
 
-    public static ObjectNode resume(Call call, String name) {
+    public static PipelinePause resume(Call call, String name) {
         call.admin().pipelines().resume(name);
-        return about(name).put("paused", false);
-    }
-
-    private static ObjectNode about(String name) {
-        return Json.object().put("pipeline", name);
+        return new PipelinePause(name, false);
     }
 }

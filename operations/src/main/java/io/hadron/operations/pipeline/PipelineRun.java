@@ -1,7 +1,6 @@
 package io.hadron.operations.pipeline;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
@@ -27,15 +26,22 @@ import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Events;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
+import io.hadron.operations.data.RecordRow;
 import io.hadron.proto.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +97,7 @@ public final class PipelineRun {
      *
      * @param wait zero = return when the event is stored
      */
-    public Report<ObjectNode> start(Trigger trigger, byte[] value, Duration wait) {
+    public Report<RunResult> start(Trigger trigger, byte[] value, Duration wait) {
         Receipt receipt = publish(event(trigger, value));
         if (receipt.duplicate()) {
             throw new OperationFailure(
@@ -100,10 +106,16 @@ public final class PipelineRun {
                     "To start another instance, use another --id");
         }
         String id = receipt.partition() + "/" + receipt.offset();
-        ObjectNode result =
-                Json.object().put("pipeline", name).put("id", id).put("state", "PUBLISHED");
+        RunResult result = RunResult.withoutInstance(name, id, "PUBLISHED");
+        return wait.isZero()
+                ? Report.of(result)
+                : orKnown(result, () -> follow(result, trigger, wait));
+    }
+
+    /** The event is stored, so a failed step must still answer with the result so far. */
+    private Report<RunResult> orKnown(RunResult result, Supplier<Report<RunResult>> step) {
         try {
-            return wait.isZero() ? Report.of(result) : follow(result, trigger, wait);
+            return step.get();
         } catch (HadronException e) {
             return goesOn(result, "cannot be followed: " + e.fault().message());
         }
@@ -159,8 +171,8 @@ public final class PipelineRun {
                 "give a --type that matches " + String.join(" or ", triggers));
     }
 
-    private Report<ObjectNode> follow(ObjectNode result, Trigger trigger, Duration wait) {
-        String id = result.path("id").asText();
+    private Report<RunResult> follow(RunResult result, Trigger trigger, Duration wait) {
+        String id = result.id();
         InstanceInfo info;
         try {
             info = admin().awaitEnd(name, id, wait, this::needsOperator).orElse(null);
@@ -168,7 +180,8 @@ public final class PipelineRun {
             if (e.code() != ErrorCode.UNKNOWN_INSTANCE) {
                 throw e;
             }
-            return Report.of(result.put("state", NONE)).withFailure(withoutInstance(id, trigger));
+            RunResult none = RunResult.withoutInstance(name, id, NONE);
+            return orKnown(none, () -> Report.of(none).withFailure(withoutInstance(id, trigger)));
         }
         if (info == null) {
             return goesOn(
@@ -176,14 +189,27 @@ public final class PipelineRun {
                     "has not begun, because the pipeline has not read its event yet"
                             + obstacle(List.of()));
         }
-        info = placed(info);
-        result.setAll(InstanceJson.row(name, info));
+        return withOutputs(placed(info), wait);
+    }
+
+    private Report<RunResult> withOutputs(InstanceInfo info, Duration wait) {
         if (!awaitRoom()) {
             return goesOn(
-                    result,
+                    RunResult.of(name, info, null),
                     "is " + info.state() + ", but the node has no memory for its outputs now");
         }
-        addOutputs(result.putObject("outputs"), info);
+        Map<String, @Nullable Object> outputs = new LinkedHashMap<>();
+        RunResult result = RunResult.of(name, info, outputs);
+        return orKnown(
+                result,
+                () -> {
+                    addOutputs(outputs, info);
+                    return verdict(result, info, wait);
+                });
+    }
+
+    private Report<RunResult> verdict(RunResult result, InstanceInfo info, Duration wait) {
+        String id = result.id();
         if (info.state().equals("DONE")) {
             return Report.of(result);
         }
@@ -271,32 +297,43 @@ public final class PipelineRun {
     }
 
     /** The outputs have the form of a task's inputs. A record that cannot be shown is null. */
-    private void addOutputs(ObjectNode outputs, InstanceInfo info) {
+    private void addOutputs(Map<String, @Nullable Object> outputs, InstanceInfo info) {
+        Map<String, List<@Nullable RecordPreview>> lists = new HashMap<>();
         for (InstanceInfo.Stage stage : info.stages()) {
             stage.outputs().stream()
                     .filter(output -> output.count() != null)
-                    .forEach(output -> outputs.putArray(stage.name() + "." + output.name()));
+                    .forEach(output -> outputs.put(stage.name() + "." + output.name(), List.of()));
         }
         Set<String> warnings = new LinkedHashSet<>();
         for (InstanceRecord value : admin().values(name, info.id())) {
             if (value.name().equals(InstanceRecord.ROOT)) {
                 continue;
             }
-            ObjectNode record =
-                    value.record() == null ? null : new RecordJson(false).of(value.record());
+            RecordPreview record = preview(value);
             if (record == null) {
                 warnings.add(value.name() + " is not shown: " + value.missing());
             } else if (value.isCut()) {
-                record.put("cut", true).put("valueBytes", value.bytes());
                 warnings.add(value.name() + " is cut");
             }
             if (value.index() == null) {
-                outputs.set(value.name(), record);
+                outputs.put(value.name(), record);
             } else {
-                outputs.withArrayProperty(value.name()).add(record);
+                var list = lists.computeIfAbsent(value.name(), _ -> new ArrayList<>());
+                list.add(record);
+                outputs.put(value.name(), list);
             }
         }
         warnings.forEach(warning -> call.say("warning: " + warning));
+    }
+
+    private static @Nullable RecordPreview preview(InstanceRecord value) {
+        if (value.record() == null) {
+            return null;
+        }
+        RecordRow row = new RecordJson(false).row(value.record());
+        return value.isCut()
+                ? new RecordPreview(row, true, Math.toIntExact(value.bytes()), false)
+                : RecordPreview.whole(row);
     }
 
     private OperationFailure withoutInstance(String id, Trigger trigger) {
@@ -344,8 +381,8 @@ public final class PipelineRun {
         }
     }
 
-    private Report<ObjectNode> goesOn(ObjectNode result, String state) {
-        String id = result.path("id").asText();
+    private Report<RunResult> goesOn(RunResult result, String state) {
+        String id = result.id();
         return Report.of(result)
                 .withFailure(
                         new OperationFailure(

@@ -14,7 +14,7 @@ import io.hadron.operations.connector.AccountStatus;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.group.GroupJson;
 import io.hadron.operations.job.JobOperations;
-import io.hadron.operations.pipeline.PipelineJson;
+import io.hadron.operations.pipeline.PipelineStatus;
 import io.hadron.operations.work.Documents;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class ObjectOperations {
                     "status", GroupJson.of(call.admin().group(ref.namespace() + "/" + ref.name())));
         } else if (ref.kind().equals("Pipeline")) {
             var status =
-                    PipelineJson.of(
+                    PipelineStatus.of(
                             call.admin().pipelines().describe(ref.namespace() + "/" + ref.name()));
             typed.accept(status);
             node.set("status", Json.tree(status));

@@ -6,7 +6,6 @@ import static io.hadron.operations.LocalCall.ORDERS;
 import static io.hadron.operations.LocalCall.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
 import io.hadron.operations.group.NextMessage;
@@ -42,8 +41,7 @@ class DeadLetterOperationsTest {
                                         new RedriveOrder(null, 10, List.of(), null, ""),
                                         Allowance.unlimited())
                                 .json()
-                                .path("redriven")
-                                .asInt())
+                                .redriven())
                 .isEqualTo(1);
         assertThat(
                         DeadLetterOperations.redrive(
@@ -52,8 +50,7 @@ class DeadLetterOperationsTest {
                                         new RedriveOrder(null, 10, List.of(), null, ""),
                                         Allowance.unlimited())
                                 .json()
-                                .path("redriven")
-                                .asInt())
+                                .redriven())
                 .isZero();
         assertThat(valuesOf(call.client().outputs(ORDERS))).containsExactly("a", "a");
     }
@@ -71,18 +68,15 @@ class DeadLetterOperationsTest {
                 .singleElement()
                 .asString()
                 .endsWith("there is no stream default/gone");
-        assertThat(DeadLetterOperations.list(call, "").getFirst().path("toRedrive").asInt())
-                .isEqualTo(1);
+        assertThat(DeadLetterOperations.list(call, "").getFirst().toRedrive()).isEqualTo(1);
     }
 
     @Test
     void aPurgeAsksWhileTheLettersExist() {
-        List<ObjectNode> shown = new ArrayList<>();
+        List<DeadLetterRow> shown = new ArrayList<>();
         DeadLetterOperations.purge(
                 call, owner, count -> DeadLetterOperations.show(call, owner, count, shown::add));
-        assertThat(shown)
-                .extracting(letter -> letter.path("reason").asText())
-                .containsExactly("no card");
-        assertThat(DeadLetterOperations.list(call, "").getFirst().path("records").asInt()).isZero();
+        assertThat(shown).extracting(letter -> letter.reason()).containsExactly("no card");
+        assertThat(DeadLetterOperations.list(call, "").getFirst().records()).isZero();
     }
 }

@@ -37,9 +37,7 @@ class PipelineOperationsTest {
         var report =
                 PipelineOperations.instances(
                         call, SHIP, new InstanceFilter(false, false, "", null, 1));
-        assertThat(report.json())
-                .extracting(row -> row.path("at").asText())
-                .containsExactly("pack");
+        assertThat(report.json()).extracting(row -> row.facts().at()).containsExactly("pack");
         assertThat(report.notes()).singleElement().asString().startsWith("There are more than 1");
     }
 
@@ -48,9 +46,9 @@ class PipelineOperationsTest {
         var report =
                 new InstanceOrders(call, SHIP)
                         .cancel(new InstanceChoice.Named(List.of("0/99", first)), false);
-        assertThat(report.json().path("cancelled").asInt()).isEqualTo(1);
+        assertThat(report.json().cancelled()).isEqualTo(1);
         assertThat(report.shortfall()).isEqualTo(FailureKind.NOT_FOUND);
-        assertThat(PipelineOperations.instance(call, SHIP, first).path("state").asText())
+        assertThat(PipelineOperations.instance(call, SHIP, first).instance().state())
                 .isEqualTo("CANCELLED");
     }
 
@@ -87,7 +85,7 @@ class PipelineOperationsTest {
                 .extracting("advice")
                 .asString()
                 .contains("only a rerun");
-        assertThat(orders.rerun(first, "pack", true).path("id").asText()).endsWith("#2");
+        assertThat(orders.rerun(first, "pack", true).id()).endsWith("#2");
     }
 
     @Test

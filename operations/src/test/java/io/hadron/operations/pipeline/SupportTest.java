@@ -20,11 +20,11 @@ import io.hadron.operations.deadletter.Allowance;
 import io.hadron.operations.deadletter.DeadLetterOperations;
 import io.hadron.operations.deadletter.LetterOwner;
 import io.hadron.operations.deadletter.RedriveOrder;
+import io.hadron.operations.deadletter.RedriveResult;
 import io.hadron.operations.finding.Finding;
 import io.hadron.operations.finding.Findings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -73,12 +73,12 @@ class SupportTest {
         return receipt.partition() + "/" + receipt.offset();
     }
 
-    private ObjectNode show(String id) {
+    private InstanceHistory show(String id) {
         call.client().settle();
         return PipelineOperations.instance(call, P, id);
     }
 
-    private Report<ObjectNode> run(String key, String value, Duration wait) {
+    private Report<RunResult> run(String key, String value, Duration wait) {
         return new PipelineRun(call, P, () -> true)
                 .start(
                         new PipelineRun.Trigger(key, null, null),
@@ -94,7 +94,7 @@ class SupportTest {
                         .toList();
     }
 
-    private ObjectNode redrive(@Nullable String target) {
+    private RedriveResult redrive(@Nullable String target) {
         return DeadLetterOperations.redrive(
                         call,
                         LetterOwner.find(call, LocalCall.NAMES, "p"),
@@ -116,8 +116,8 @@ class SupportTest {
                                 : Resolutions.of(outputs, null));
         String worked = publish(Event.record("k", "fine").header("traceparent", "t"));
         String id = publish(Event.record("k", "lost").header("traceparent", "t"));
-        assertThat(show(id).at("/stages/0/uncertain").asBoolean()).isTrue();
-        assertThat(show(id).at("/stages/0/idempotencyKey").asText()).isEqualTo(keys.getLast());
+        assertThat(show(id).stages().get(0).uncertain()).isTrue();
+        assertThat(show(id).stages().get(0).idempotencyKey()).isEqualTo(keys.getLast());
         assertThat(findings(Finding.Kind.UNKNOWN_OUTCOME)).hasSize(1);
         assertThat(findings(Finding.Kind.PARKED_STAGE)).hasSize(1);
         assertThatThrownBy(() -> orders.resolve(id, "charge", null, StageOutcome.done()))
@@ -130,14 +130,13 @@ class SupportTest {
 
         orders.resolve(id, "charge", null, Resolutions.of(outputs, null));
 
-        assertThat(show(id).path("state").asText()).isEqualTo("DONE");
+        assertThat(show(id).instance().state()).isEqualTo("DONE");
         assertThat(findings(Finding.Kind.UNKNOWN_OUTCOME)).isEmpty();
         assertThatThrownBy(() -> orders.resolve(id, "charge", null, StageOutcome.reject("no")))
                 .hasMessageContaining("INSTANCE_STATE");
         assertThat(
                         orders.resolve(id, "charge", null, Resolutions.of(outputs, null))
-                                .path("alreadyApplied")
-                                .asBoolean())
+                                .alreadyApplied())
                 .isTrue();
         List<Message> paid = call.client().outputs("payments");
         assertThat(paid).hasSize(2);
@@ -165,9 +164,9 @@ class SupportTest {
         assertThatThrownBy(() -> orders.resolve(id, "pick", null, StageOutcome.done()))
                 .hasMessageContaining("index");
         orders.resolve(id, "pick", 0, StageOutcome.done());
-        assertThat(show(id).at("/stages/1/idempotencyKey").asText()).isIn(keys).endsWith("/pick/1");
+        assertThat(show(id).stages().get(1).idempotencyKey()).isIn(keys).endsWith("/pick/1");
         orders.resolve(id, "pick", 1, Resolutions.of(null, "not picked"));
-        assertThat(show(id).path("state").asText()).isEqualTo("COMPENSATED");
+        assertThat(show(id).instance().state()).isEqualTo("COMPENSATED");
     }
 
     @Test
@@ -202,14 +201,14 @@ class SupportTest {
                                         "paid",
                                         List.of(LocalCall.record("a"), LocalCall.record("b"))));
         String id = publish(Event.record("k", "v"));
-        assertThat(Json.texts(show(id).at("/stages/1/inputs")))
-                .containsExactly("root", "charge.note");
-        assertThat(PipelineOperations.values(call, P, id).findValuesAsText("value"))
+        assertThat(show(id).stages().get(1).inputs()).containsExactly("root", "charge.note");
+        assertThat(Json.tree(PipelineOperations.values(call, P, id)).findValuesAsText("value"))
                 .containsExactly("v", "n", "a", "b");
 
         call.admin().trim("payments", 0, call.client().outputs("payments").getLast().offset() + 1);
         call.client().publish("payments", LocalCall.record("of another order"));
-        assertThat(PipelineOperations.values(call, P, id).findValuesAsText("missing")).hasSize(2);
+        assertThat(Json.tree(PipelineOperations.values(call, P, id)).findValuesAsText("missing"))
+                .hasSize(2);
     }
 
     @Test
@@ -225,10 +224,10 @@ class SupportTest {
                         PipelineOperations.instances(call, P, InstanceFilter.ALL)
                                 .json()
                                 .getFirst()
-                                .path("key")
-                                .asText())
+                                .facts()
+                                .key())
                 .isEqualTo("k");
-        JsonNode values = PipelineOperations.values(call, P, id);
+        JsonNode values = Json.tree(PipelineOperations.values(call, P, id));
         assertThat(values.at("/0/bytes").asInt()).isEqualTo(6 << 20);
         assertThat(values.at("/0/cut").asBoolean()).isTrue();
         assertThat(values.at("/0/record/value").asText().length()).isEqualTo((1 << 20) / 3);
@@ -241,11 +240,9 @@ class SupportTest {
         String first = publish(Event.record("k", "v").partition(0));
         String second = publish(Event.record("k", "v").partition(1));
         String other = publish(Event.record("other", "v"));
-        String between =
-                Instant.parse(show(other).path("started").asText()).plusSeconds(1_800).toString();
+        String between = show(other).instance().facts().started().plusSeconds(1_800).toString();
         call.client().advance(Duration.ofHours(1));
-        assertThat(Json.texts(orders.cancelKey("k", true).json().path("instances")))
-                .containsExactly(first, second);
+        assertThat(orders.cancelKey("k", true).json().instances()).containsExactly(first, second);
         assertThatThrownBy(() -> orders.cancelKey("k", false))
                 .hasMessageContaining("no open instance");
         assertThat(listed("cancelled", null, null)).containsExactly(first, second);
@@ -262,7 +259,7 @@ class SupportTest {
                 new InstanceQuery(
                         InstanceFilter.ALL, InstanceQuery.scope(call, state, since, until), null);
         return PipelineOperations.instances(call, P, query, false).json().stream()
-                .map(row -> row.path("id").asText())
+                .map(row -> row.id())
                 .toList();
     }
 
@@ -282,9 +279,10 @@ class SupportTest {
                                         .output(
                                                 "paid",
                                                 LocalCall.record("for " + task.root().type())));
-        Report<ObjectNode> done = run("b", "x".repeat(200_000), call.timeout());
+        Report<RunResult> done = run("b", "x".repeat(200_000), call.timeout());
         assertThat(done.failure()).isNull();
-        assertThat(done.json().at("/outputs/charge.paid/value").asText()).isEqualTo("for made");
+        assertThat(Json.tree(done.json()).at("/outputs/charge.paid/value").asText())
+                .isEqualTo("for made");
         assertThat(run("c", "bad", call.timeout()).failure())
                 .hasMessageEndingWith("is parked at charge: no card");
         apply("triggers: [made, copied], unique: key, stages: [" + CHARGE + "]");
@@ -298,8 +296,8 @@ class SupportTest {
         work("charge", _ -> StageOutcome.done());
         work("ship", _ -> keys.size() == 2 ? StageOutcome.reject("closed") : StageOutcome.done());
         String id = publish(Event.record("k", "v"));
-        assertThat(redrive(null).path("redriven").asInt()).isOne();
-        assertThat(show(id).path("state").asText()).isEqualTo("DONE");
+        assertThat(redrive(null).redriven()).isOne();
+        assertThat(show(id).instance().state()).isEqualTo("DONE");
         assertThat(keys).containsExactly(keys.get(0), keys.get(1), keys.get(1));
         assertThat(call.client().outputs("in")).hasSize(1);
     }
@@ -309,10 +307,10 @@ class SupportTest {
         apply("deadLetter: dead, history: 0, unique: key, stages: [{name: ship}]");
         work("ship", _ -> keys.size() == 1 ? StageOutcome.reject("closed") : StageOutcome.done());
         publish(Event.ofType("made", "{}").key("k"));
-        assertThat(redrive(null).at("/keptLetters/0/reason").asText())
+        assertThat(redrive(null).keptLetters().get(0).reason())
                 .contains("new idempotency keys", "--to default/in");
         call.client().advance(Duration.ofHours(1)); // a kept letter is set aside for a while
-        assertThat(redrive("default/in").path("redriven").asInt()).isOne();
+        assertThat(redrive("default/in").redriven()).isOne();
         call.client().settle();
         assertThat(keys).hasSize(2).doesNotHaveDuplicates();
         assertThat(call.said())
@@ -337,7 +335,7 @@ class SupportTest {
         String id = publish(Event.ofType("made", "1").key("k"));
         publish(Event.ofType("paid", "2").key("k"));
         call.client().advance(Duration.ofMinutes(2));
-        JsonNode values = PipelineOperations.values(call, P, id);
+        JsonNode values = Json.tree(PipelineOperations.values(call, P, id));
         assertThat(values.findValuesAsText("name")).containsExactly("root", "a.event", "b.timeout");
         assertThat(values.findValuesAsText("value")).containsExactly("1", "2", "{}");
     }

@@ -1,20 +1,26 @@
 package io.hadron.gateway.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceScope;
 import io.hadron.gateway.insight.Polls;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Call;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
+import io.hadron.operations.pipeline.CancelResult;
 import io.hadron.operations.pipeline.InstanceChoice;
+import io.hadron.operations.pipeline.InstanceHistory;
 import io.hadron.operations.pipeline.InstanceOrders;
 import io.hadron.operations.pipeline.InstanceQuery;
+import io.hadron.operations.pipeline.InstanceRow;
 import io.hadron.operations.pipeline.PipelineOperations;
+import io.hadron.operations.pipeline.PipelinePause;
+import io.hadron.operations.pipeline.PipelineStatus;
+import io.hadron.operations.pipeline.RerunResult;
+import io.hadron.operations.pipeline.RetryResult;
 import io.hadron.proto.batch.ShownValues;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -76,61 +82,64 @@ final class PipelineRoutes {
                         .command("pipeline list")
                         .params(Param.NAMESPACE)
                         .listing()
-                        .handle(request -> polls.figures(request, _ -> list(request))),
+                        .answersList(
+                                PipelineStatus.class,
+                                request -> polls.figures(request, _ -> list(request))),
                 Route.get(PIPELINE, "Show a pipeline, with the figures of each stage.")
                         .command("pipeline list")
-                        .handle(PipelineRoutes::describe),
+                        .answers(PipelineStatus.class, PipelineRoutes::describe),
                 Route.get(PIPELINE + "/instances", "List open instances, and kept ended ones.")
                         .command("pipeline instances")
                         .params(PARKED, OPEN, STAGE, KEY, REASON, NEWEST, LIMIT)
                         .params(STATE, SINCE, UNTIL)
                         .listing()
-                        .handle(PipelineRoutes::instances),
+                        .answersList(InstanceRow.class, PipelineRoutes::instances),
                 Route.get("/instances", "Find the instances of a key in all pipelines.")
                         .command("pipeline find")
                         .params(KEY.required(), Param.NAMESPACE, PARKED, OPEN, STAGE, REASON, LIMIT)
                         .params(STATE, SINCE, UNTIL)
                         .listing()
-                        .handle(PipelineRoutes::find),
+                        .answersList(InstanceRow.class, PipelineRoutes::find),
                 Route.get(
                                 PIPELINE + "/instances/{partition}/{offset}",
                                 "Show an instance's timeline.")
                         .command("pipeline show")
                         .params(VALUES)
-                        .handle(PipelineRoutes::show),
+                        .answers(InstanceHistory.class, PipelineRoutes::show),
                 Route.post(PIPELINE + "/retry", "Give parked stages all their attempts again.")
                         .command("pipeline retry")
                         .params(INSTANCE.repeated(), PARKED, STAGE, REASON, LATEST)
-                        .handle(PipelineRoutes::retry),
+                        .answers(RetryResult.class, PipelineRoutes::retry),
                 Route.post(PIPELINE + "/cancel", "End open instances. Their outputs stay.")
                         .command("pipeline cancel")
                         .params(INSTANCE.repeated(), PARKED, STAGE, REASON, KEY, COMPENSATE)
-                        .handle(PipelineRoutes::cancel),
+                        .answers(CancelResult.class, PipelineRoutes::cancel),
                 ResolveRoute.route(),
                 RunRoute.route(),
                 Route.post(PIPELINE + "/rerun", "Run an ended instance again.")
                         .command("pipeline rerun")
                         .params(INSTANCE.required(), FROM, LATEST)
-                        .handle(PipelineRoutes::rerun),
+                        .answers(RerunResult.class, PipelineRoutes::rerun),
                 Route.post(PIPELINE + "/pause", "Start no instances and hand out no tasks.")
                         .command("pipeline pause")
-                        .handle(ofPipeline(PipelineOperations::pause)),
+                        .answers(PipelinePause.class, ofPipeline(PipelineOperations::pause)),
                 Route.post(PIPELINE + "/resume", "End a pause.")
                         .command("pipeline resume")
-                        .handle(ofPipeline(PipelineOperations::resume)));
+                        .answers(PipelinePause.class, ofPipeline(PipelineOperations::resume)));
     }
 
-    private static Route.Handler ofPipeline(BiFunction<Call, String, ObjectNode> operation) {
-        return request -> Answer.json(operation.apply(request, request.pipeline()));
+    private static Route.Answering<PipelinePause> ofPipeline(
+            BiFunction<Call, String, PipelinePause> operation) {
+        return request -> HttpAnswer.json(operation.apply(request, request.pipeline()));
     }
 
-    private static Report<?> list(Request request) {
+    private static Report<List<PipelineStatus>> list(Request request) {
         return PipelineOperations.list(request, request.get(Param.NAMESPACE));
     }
 
-    private static Answer describe(Request request) {
-        Report<List<ObjectNode>> one = PipelineOperations.listOne(request, request.pipeline());
-        return Answer.report(
+    private static HttpAnswer<PipelineStatus> describe(Request request) {
+        Report<List<PipelineStatus>> one = PipelineOperations.listOne(request, request.pipeline());
+        return HttpAnswer.report(
                 new Report<>(one.json().getFirst(), one.notes(), one.shortfall(), one.failure()));
     }
 
@@ -152,46 +161,48 @@ final class PipelineRoutes {
                 request.find(REASON));
     }
 
-    private static Answer find(Request request) {
-        return Answer.report(
+    private static HttpAnswer<List<InstanceRow>> find(Request request) {
+        return HttpAnswer.report(
                 PipelineOperations.find(request, request.get(Param.NAMESPACE), query(request)));
     }
 
-    private static Answer instances(Request request) {
-        return Answer.report(
+    private static HttpAnswer<List<InstanceRow>> instances(Request request) {
+        return HttpAnswer.report(
                 PipelineOperations.instances(
                         request, request.pipeline(), query(request), request.get(NEWEST)));
     }
 
-    private static Answer show(Request request) {
+    private static HttpAnswer<InstanceHistory> show(Request request) {
         String id = request.path("partition") + "/" + request.path("offset");
-        ObjectNode instance = PipelineOperations.instance(request, request.pipeline(), id);
+        InstanceHistory instance = PipelineOperations.instance(request, request.pipeline(), id);
         if (request.get(VALUES)) {
             request.charge(VALUES_BYTES);
-            instance.set("values", PipelineOperations.values(request, request.pipeline(), id));
+            instance =
+                    instance.withValues(PipelineOperations.values(request, request.pipeline(), id));
         }
-        return Answer.json(instance);
+        return HttpAnswer.json(instance);
     }
 
-    private static Answer retry(Request request) {
-        return Answer.report(orders(request).retry(choice(request), request.get(LATEST)));
+    private static HttpAnswer<RetryResult> retry(Request request) {
+        return HttpAnswer.report(orders(request).retry(choice(request), request.get(LATEST)));
     }
 
-    private static Answer cancel(Request request) {
+    private static HttpAnswer<CancelResult> cancel(Request request) {
         String key = request.find(KEY);
         if (key == null) {
-            return Answer.report(orders(request).cancel(choice(request), request.get(COMPENSATE)));
+            return HttpAnswer.report(
+                    orders(request).cancel(choice(request), request.get(COMPENSATE)));
         }
         if (request.get(PARKED) || Stream.of(INSTANCE, STAGE, REASON).anyMatch(request::has)) {
             throw OperationFailure.usage(
                     "key chooses the instances by itself",
                     "Leave out instance, parked, stage and reason.");
         }
-        return Answer.report(orders(request).cancelKey(key, request.get(COMPENSATE)));
+        return HttpAnswer.report(orders(request).cancelKey(key, request.get(COMPENSATE)));
     }
 
-    private static Answer rerun(Request request) {
-        return Answer.json(
+    private static HttpAnswer<RerunResult> rerun(Request request) {
+        return HttpAnswer.json(
                 orders(request)
                         .rerun(request.get(INSTANCE), request.get(FROM), request.get(LATEST)));
     }

@@ -1,13 +1,14 @@
 package io.hadron.gateway.admin;
 
 import io.hadron.client.StageOutcome;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.pipeline.InstanceOrders;
 import io.hadron.operations.pipeline.Resolutions;
+import io.hadron.operations.pipeline.ResolveResult;
 
 /** The route of {@code hadron pipeline resolve}. */
 final class ResolveRoute {
@@ -30,11 +31,11 @@ final class ResolveRoute {
                 .body(
                         "application/json",
                         "An object with outputs, as a worker gives them, or with reject and the reason.")
-                .handle(ResolveRoute::resolve);
+                .answers(ResolveResult.class, ResolveRoute::resolve);
     }
 
-    private static Answer resolve(Request request) {
-        return Answer.json(
+    private static HttpAnswer<ResolveResult> resolve(Request request) {
+        return HttpAnswer.json(
                 new InstanceOrders(request, request.pipeline())
                         .resolve(
                                 request.get(PipelineRoutes.INSTANCE),

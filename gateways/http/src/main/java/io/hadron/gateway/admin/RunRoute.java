@@ -1,8 +1,7 @@
 package io.hadron.gateway.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.ApiFailure;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -10,6 +9,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.pipeline.PipelineRun;
+import io.hadron.operations.pipeline.RunResult;
 import java.time.Duration;
 
 /** The route of {@code hadron pipeline run}. */
@@ -39,7 +39,7 @@ final class RunRoute {
                 .command("pipeline run")
                 .params(KEY, TYPE, ID, WAIT)
                 .body("application/octet-stream", "The value of the event.")
-                .handle(RunRoute::run);
+                .answers(RunResult.class, RunRoute::run);
     }
 
     private static Duration time(String text) {
@@ -50,9 +50,9 @@ final class RunRoute {
         };
     }
 
-    private static Answer run(Request request) {
+    private static HttpAnswer<RunResult> run(Request request) {
         request.charge(PUBLISHER_BYTES + request.body().length);
-        Report<ObjectNode> report =
+        Report<RunResult> report =
                 new PipelineRun(request, request.pipeline(), () -> makeRoom(request))
                         .start(
                                 new PipelineRun.Trigger(
@@ -63,9 +63,9 @@ final class RunRoute {
                 && open.kind() == FailureKind.UNAVAILABLE) {
             // Callers repeat a request after 503, which would start a second instance.
             request.say(open.text() + ". " + open.advice());
-            return Answer.json(report.json()).status(202).unbuffered();
+            return HttpAnswer.json(report.json()).status(202).unbuffered();
         }
-        return Answer.report(report).unbuffered();
+        return HttpAnswer.report(report).unbuffered();
     }
 
     /** The event is stored by now, so a lack of memory must not end as 429 either. */

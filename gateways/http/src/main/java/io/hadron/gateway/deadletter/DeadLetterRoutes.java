@@ -1,32 +1,35 @@
 package io.hadron.gateway.deadletter;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.records.ReadBuffers;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Deadline;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.RecordCopy;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.deadletter.Allowance;
 import io.hadron.operations.deadletter.DeadLetterOperations;
+import io.hadron.operations.deadletter.DeadLetterQueue;
+import io.hadron.operations.deadletter.DeadLetterRow;
 import io.hadron.operations.deadletter.Letter;
 import io.hadron.operations.deadletter.LetterOwner;
 import io.hadron.operations.deadletter.LetterPages;
+import io.hadron.operations.deadletter.LetterReasons;
+import io.hadron.operations.deadletter.PurgeResult;
 import io.hadron.operations.deadletter.RedriveOrder;
+import io.hadron.operations.deadletter.RedriveResult;
 import io.hadron.operations.deadletter.SentBefore;
 import io.hadron.operations.schema.ObjectOperations;
 import io.hadron.server.gateway.MemoryBudget;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -88,29 +91,29 @@ public final class DeadLetterRoutes {
                         .command("dlq list")
                         .params(Param.NAMESPACE)
                         .listing()
-                        .handle(this::list),
+                        .answersList(DeadLetterQueue.class, this::list),
                 Route.get(LETTERS, "Show dead letters, the oldest first.")
                         .command("dlq show")
                         .params(PIPELINE, SHOWN, REASON, STATE, PREVIEW, CURSOR)
                         .answerHeader(NEXT, NEXT_MEANS)
-                        .handle(this::show),
+                        .answersList(DeadLetterRow.class, this::show),
                 Route.get(LETTERS + "/reasons", "Count dead letters by reason.")
                         .params(PIPELINE, CURSOR)
                         .answerHeader(NEXT, NEXT_MEANS)
-                        .handle(this::reasons),
+                        .answers(LetterReasons.class, this::reasons),
                 Route.post(
                                 LETTERS + "/redrive",
                                 "Send dead letters back, each once. While the answer has more, repeat with its cursor.")
                         .command("dlq redrive")
                         .params(PIPELINE, LETTER, REASON, TO, SENT, CURSOR)
-                        .handle(this::redrive),
+                        .answers(RedriveResult.class, this::redrive),
                 Route.post(LETTERS + "/purge", "Delete all records of the dead-letter stream.")
                         .command("dlq purge")
                         .params(PIPELINE)
-                        .handle(DeadLetterRoutes::purge));
+                        .answers(PurgeResult.class, DeadLetterRoutes::purge));
     }
 
-    private Answer list(Request request) throws InterruptedException {
+    private HttpAnswer<List<DeadLetterQueue>> list(Request request) throws InterruptedException {
         String namespace = request.get(Param.NAMESPACE);
         return polls.figures(
                 request,
@@ -120,17 +123,17 @@ public final class DeadLetterRoutes {
                                         call, namespace, call.admin().groups(namespace))));
     }
 
-    private Answer show(Request request) {
+    private HttpAnswer<List<DeadLetterRow>> show(Request request) {
         int preview = Objects.requireNonNullElse(request.find(PREVIEW), RecordCopy.WHOLE);
         int count = request.get(SHOWN);
-        ArrayNode rows = Json.array();
+        List<DeadLetterRow> rows = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
-        Function<Message, ObjectNode> form =
+        Function<Message, RecordPreview> form =
                 letter -> {
                     long size = RecordCopy.heapBytes(letter, preview);
                     request.charge(2 * size);
                     bytes.addAndGet(size);
-                    return RecordCopy.of(letter, preview).json(new RecordJson(false));
+                    return RecordCopy.of(letter, preview).row(new RecordJson(false));
                 };
         return page(
                 request,
@@ -139,17 +142,20 @@ public final class DeadLetterRoutes {
                             request.find(REASON),
                             request.find(STATE),
                             form,
-                            row -> rows.add(row).size() < count && bytes.get() < PAGE_BYTES);
+                            row -> {
+                                rows.add(row);
+                                return rows.size() < count && bytes.get() < PAGE_BYTES;
+                            });
                     return rows;
                 });
     }
 
-    private Answer reasons(Request request) {
+    private HttpAnswer<LetterReasons> reasons(Request request) {
         request.charge(WORKING_BYTES);
         return page(request, LetterPages::reasons);
     }
 
-    private Answer page(Request request, Function<LetterPages, JsonNode> read) {
+    private <T> HttpAnswer<T> page(Request request, Function<LetterPages, T> read) {
         try (ReadBuffers memory = new ReadBuffers(budget.open(request.exchange().team()))) {
             LetterPages pages =
                     new LetterPages(
@@ -157,13 +163,13 @@ public final class DeadLetterRoutes {
                             owner(request),
                             request.get(CURSOR),
                             new Allowance(Deadline.after(SEARCHING), memory));
-            Answer answer = Answer.json(read.apply(pages));
+            HttpAnswer<T> answer = HttpAnswer.json(read.apply(pages));
             return pages.cursor().isEmpty() ? answer : answer.header(NEXT, pages.cursor());
         }
     }
 
     /** Kept letters are no error here: the caller must get the cursor, and go on. */
-    private Answer redrive(Request request) {
+    private HttpAnswer<RedriveResult> redrive(Request request) {
         RedriveOrder order =
                 new RedriveOrder(
                         target(request),
@@ -177,13 +183,13 @@ public final class DeadLetterRoutes {
         SentBefore search = searches.take(key);
         Deadline deadline = Deadline.after(Collections.min(List.of(REDRIVING, request.timeout())));
         try (ReadBuffers memory = new ReadBuffers(budget.open(request.exchange().team()))) {
-            Report<ObjectNode> report =
+            Report<RedriveResult> report =
                     DeadLetterOperations.redrive(
                             request, owner, order, new Allowance(deadline, memory), search);
-            if (report.json().path("more").asBoolean()) {
+            if (report.json().more()) {
                 searches.keep(request.exchange().team(), key, search);
             }
-            Answer answer = Answer.json(report.json());
+            HttpAnswer<RedriveResult> answer = HttpAnswer.json(report.json());
             return report.shortfall() == null
                     ? answer
                     : answer.header("Hadron-Shortfall", report.shortfall().name());
@@ -199,8 +205,8 @@ public final class DeadLetterRoutes {
         return stream.namespace() + "/" + stream.name();
     }
 
-    private static Answer purge(Request request) {
-        return Answer.json(DeadLetterOperations.purge(request, owner(request), _ -> {}));
+    private static HttpAnswer<PurgeResult> purge(Request request) {
+        return HttpAnswer.json(DeadLetterOperations.purge(request, owner(request), _ -> {}));
     }
 
     private static LetterOwner owner(Request request) {

@@ -203,14 +203,16 @@ class DeadLetterRoutesTest {
     }
 
     private JsonNode partWithoutTime(String cursor, SentBefore search) {
-        return DeadLetterOperations.redrive(
-                        new DirectCall(node.client(), TestNode.PATIENCE, ZoneOffset.UTC),
-                        new LetterOwner(false, shop, "billing", "orders", "dead"),
-                        new RedriveOrder(null, Long.MAX_VALUE, List.of(), null, cursor),
-                        new Allowance(
-                                Deadline.after(Duration.ZERO), Allowance.unlimited().memory()),
-                        search)
-                .json();
+        return Json.tree(
+                DeadLetterOperations.redrive(
+                                new DirectCall(node.client(), TestNode.PATIENCE, ZoneOffset.UTC),
+                                new LetterOwner(false, shop, "billing", "orders", "dead"),
+                                new RedriveOrder(null, Long.MAX_VALUE, List.of(), null, cursor),
+                                new Allowance(
+                                        Deadline.after(Duration.ZERO),
+                                        Allowance.unlimited().memory()),
+                                search)
+                        .json());
     }
 
     private record DirectCall(HadronClient client, Duration timeout, ZoneId zone) implements Call {

@@ -1,0 +1,58 @@
+package io.hadron.operations.pipeline;
+
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.operations.OneOf;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One line of the timeline of an instance.
+ *
+ * @param at when it happened
+ * @param kind what happened. INTERRUPTED is an attempt that the broker has ended, and does not
+ *     count
+ * @param stage empty = the whole instance
+ * @param attempt from 1; 0 for a wait; for RERUN, the number of the new run
+ * @param tookMs the duration of the attempt
+ * @param who the worker, or the operator's client
+ * @param text details, such as the reason of a failure
+ * @param index of the item, from 0; null = the line is not about an item
+ */
+public record InstanceStep(
+        Instant at,
+        @OneOf({
+                    "DONE",
+                    "FAILED",
+                    "PARKED",
+                    "RETRIED",
+                    "CANCELLED",
+                    "RERUN",
+                    "DEAD_LETTERED",
+                    "RECEIVED",
+                    "GIVEN_UP",
+                    "COMPENSATING",
+                    "REVISED",
+                    "INTERRUPTED",
+                    "RESOLVED",
+                    "REDRIVEN"
+                })
+                String kind,
+        String stage,
+        int attempt,
+        long tookMs,
+        String who,
+        String text,
+        @Nullable Integer index) {
+
+    static InstanceStep of(InstanceInfo.Step step) {
+        return new InstanceStep(
+                step.at(),
+                step.kind(),
+                step.stage(),
+                step.attempt(),
+                step.took().toMillis(),
+                step.who(),
+                step.text(),
+                step.index());
+    }
+}

@@ -1,0 +1,52 @@
+package io.hadron.operations.pipeline;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hadron.client.admin.PipelineInfo;
+import java.util.List;
+
+/**
+ * The figures of one stage, over all instances.
+ *
+ * @param name the name of the stage
+ * @param waiting tasks that are ready, including those in back-off
+ * @param backingOff tasks that wait for their next attempt
+ * @param inFlight tasks that workers hold
+ * @param parked tasks that wait for an operator
+ * @param done tasks that have succeeded
+ * @param failed attempts that have failed
+ * @param oldestMs the time since the oldest unfinished task became ready
+ * @param isWait whether the stage has await, and so takes no worker
+ * @param awaiting waits that have begun; no part of waiting
+ * @param skipped ended instances that have skipped the stage
+ * @param workers the names of its workers
+ */
+public record StageFigures(
+        String name,
+        long waiting,
+        long backingOff,
+        long inFlight,
+        long parked,
+        long done,
+        long failed,
+        long oldestMs,
+        @JsonProperty("wait") boolean isWait,
+        long awaiting,
+        long skipped,
+        List<String> workers) {
+
+    static StageFigures of(PipelineInfo.Stage stage) {
+        return new StageFigures(
+                stage.name(),
+                stage.waiting(),
+                stage.backingOff(),
+                stage.inFlight(),
+                stage.parked(),
+                stage.done(),
+                stage.failed(),
+                stage.oldest().toMillis(),
+                stage.isWait(),
+                stage.awaiting(),
+                stage.skipped(),
+                stage.workers());
+    }
+}
