@@ -4,51 +4,35 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.internal.cluster.Backoff;
 import io.hadron.client.internal.cluster.Lane;
-import io.hadron.client.internal.cluster.LeaderSeeker;
 import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.Route;
 import io.hadron.client.internal.cluster.StreamName;
-import io.hadron.client.internal.net.Connection;
-import io.hadron.client.internal.net.Frame;
-import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.transaction.Transactions;
-import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.Subscribed;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one partition subscribed: finds the leader, subscribes, and repeats this when the session
- * ends. Runs on the event loop.
+ * Keeps one partition subscribed. The unsettled messages of a lost session go back to the group.
+ * Runs on the event loop.
  */
-final class DeliveryChannel implements LeaderSeeker.Seeking {
+final class DeliveryChannel extends PartitionChannel<DeliverySession> {
     private static final Logger LOG = LoggerFactory.getLogger("io.hadron.client");
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final GroupConsumer owner;
-    private final ReceivedMessage.Source source;
     private final int credit;
     private final Backoff backoff;
-    private final LeaderSeeker leader;
-    private @Nullable DeliverySession session;
-    private @Nullable Route subscribing;
-    private boolean closed;
 
     DeliveryChannel(GroupConsumer owner, StreamName stream, int partition, int credit) {
+        super(owner, stream, partition);
         this.owner = owner;
-        this.source = new ReceivedMessage.Source(stream.toString(), partition);
         this.credit = credit;
         this.backoff = owner.lane().backoff();
-        this.leader = new LeaderSeeker(owner.lane(), stream, partition, this);
-    }
-
-    ReceivedMessage.Source source() {
-        return source;
     }
 
     Inbox inbox() {
@@ -76,16 +60,6 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
         lane().later(backoff.nextMs(error.fault().retryAfter()), action);
     }
 
-    /** Starts to subscribe. */
-    void start() {
-        leader.seek();
-    }
-
-    @Override
-    public boolean needsLeader() {
-        return !closed && session == null && subscribing == null;
-    }
-
     @Override
     public void found(Route route) {
         if (needsLeader()) {
@@ -93,32 +67,8 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
         }
     }
 
-    @Override
-    public void delayed(HadronException why) {
-        owner.notNow(why);
-    }
-
-    /**
-     * The old leader normally ends the session itself. If it does not answer, this side ends it.
-     */
-    @Override
-    public void moved(Route from) {
-        DeliverySession current = session;
-        if (current != null) {
-            lane().later(
-                            LeaderSeeker.GRACE_MS,
-                            () -> {
-                                if (session == current) {
-                                    current.abandon(LeaderSeeker.silent(from));
-                                }
-                            });
-        }
-    }
-
     private void subscribe(Route route) {
-        Connection connection = route.connection();
-        subscribing = route;
-        DeliverySession next = new DeliverySession(this, connection, credit);
+        DeliverySession next = new DeliverySession(this, route.connection(), credit);
         PullBuffer<Message> pulls = owner.pulls();
         SubscribeRequest request =
                 SubscribeRequest.newBuilder()
@@ -131,88 +81,39 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
                         .setTakesRuns(owner.takesRuns())
                         .setPullBytes(pulls == null ? 0 : pulls.largestBytes())
                         .build();
-        ReplyHandler reply =
-                new ReplyHandler() {
-                    @Override
-                    public void replied(Frame frame) throws FrameException {
-                        Subscribed answer = frame.header(Subscribed.parser());
-                        next.subscribed(route.group(), answer);
-                        if (pulls != null) {
-                            next.pullInto(pulls, answer.getPulls());
-                        }
-                        subscribed(next);
-                    }
-
-                    @Override
-                    public void failed(HadronException error) {
-                        notSubscribed(error);
+        Greeting greeting =
+                frame -> {
+                    Subscribed answer = frame.header(Subscribed.parser());
+                    next.subscribed(route.group(), answer);
+                    if (pulls != null) {
+                        next.pullInto(pulls, answer.getPulls());
                     }
                 };
-        next.channel(connection.open(Method.SUBSCRIBE, request, TIMEOUT, reply, next));
+        open(route, Method.SUBSCRIBE, request, next, greeting, this::notOpened);
     }
 
-    private void subscribed(DeliverySession next) {
-        session = next;
-        subscribing = null;
-        backoff.reset();
-        leader.worked();
-        if (closed) {
-            next.close(TIMEOUT, () -> {});
-        } else {
-            owner.subscribed();
-        }
-    }
-
-    private void notSubscribed(HadronException error) {
-        subscribing = null;
-        if (closed) {
-            return;
-        }
-        if (error.retryable()) {
-            owner.notNow(error);
-            leader.again(error);
-        } else {
-            owner.end(error);
-        }
-    }
-
-    /** Called when the partition cannot be found. */
     @Override
-    public void failed(HadronException error) {
-        if (!closed) {
-            owner.end(error);
-        }
+    void opened() {
+        backoff.reset();
+        owner.subscribed();
     }
 
-    /** Called when a session has ended. Its unsettled messages have gone back to the group. */
-    void lost(DeliverySession ended, HadronException why) {
-        if (session != ended) {
-            // The connection broke before SUBSCRIBE was answered, which notSubscribed() reports.
-            return;
+    @Override
+    boolean survives(HadronException loss) {
+        String what = "lost the channel of " + source().stream() + "/" + source().partition();
+        boolean corrupt = loss.code() == ErrorCode.CORRUPT_BATCH;
+        if (loss.retryable()) {
+            // The leader has changed or its node is gone: normal, unless it lasts.
+            LOG.debug("{}: {}", what, loss.fault().message());
+        } else if (corrupt) {
+            reports().report(what, loss);
         }
-        session = null;
-        if (!closed) {
-            boolean goesOn = why.retryable() || why.code().number() == CORRUPT;
-            if (goesOn) {
-                String what = "lost the channel of " + source.stream() + "/" + source.partition();
-                if (why.retryable()) {
-                    // The leader has changed or its node is gone: normal, unless it lasts.
-                    LOG.debug("{}: {}", what, why.fault().message());
-                } else {
-                    reports().report(what, why);
-                }
-                leader.again(why);
-            } else {
-                owner.end(why);
-            }
-        }
+        return loss.retryable() || corrupt;
     }
-
-    private static final int CORRUPT = io.hadron.proto.ErrorCode.CORRUPT_BATCH.number();
 
     /** Sends the waiting settlements, then runs the action. */
     void whenSettled(Runnable action) {
-        DeliverySession current = session;
+        DeliverySession current = session();
         if (current == null) {
             action.run();
         } else {
@@ -222,14 +123,6 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
 
     /** Leaves the group on this partition. */
     void close(Duration timeout, Runnable done) {
-        closed = true;
-        leader.close();
-        DeliverySession current = session;
-        session = null;
-        if (current == null) {
-            done.run();
-        } else {
-            current.close(timeout, done);
-        }
+        stop().ifPresentOrElse(last -> last.close(timeout, done), done);
     }
 }

@@ -3,7 +3,6 @@ package io.hadron.client.internal.consume;
 import io.hadron.client.HadronException;
 import io.hadron.client.Interceptor;
 import io.hadron.client.Message;
-import io.hadron.client.internal.net.ChannelHandler;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.pull.PullBuffer;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * is lost. Messages can only be settled through the session that delivered them. Unless noted
  * otherwise, methods run on the event loop.
  */
-final class DeliverySession implements ChannelHandler {
+final class DeliverySession implements PartitionChannel.LeaderSession {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(60);
 
     private final DeliveryChannel owner;
@@ -55,7 +54,8 @@ final class DeliverySession implements ChannelHandler {
         this.settlements = new SettleSender(owner, connection, queue, credit);
     }
 
-    void channel(long id) {
+    @Override
+    public void channel(long id) {
         channel = id;
         takeReports.channel(id);
         settlements.channel(id);
@@ -281,8 +281,14 @@ final class DeliverySession implements ChannelHandler {
         connection.closeChannel(channel, timeout, done);
     }
 
+    @Override
+    public void close() {
+        close(PartitionChannel.TIMEOUT, () -> {});
+    }
+
     /** Ends the session from this side, since the node does not. */
-    void abandon(HadronException why) {
+    @Override
+    public void abandon(HadronException why) {
         if (isOpen()) {
             connection.closeChannel(channel, CLOSE_TIMEOUT, () -> {});
             ended(why);

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** A member of a consumer group that is subscribed to all partitions of a stream. Any thread. */
-final class GroupConsumer implements Consumer {
+final class GroupConsumer implements Consumer, PartitionChannel.Owner {
     private static final long CLOSE_SECONDS = 10;
     private static final long REFRESH_MS = 30_000;
 
@@ -58,7 +58,8 @@ final class GroupConsumer implements Consumer {
         this.taking = new Taking(inbox, new Filling(inbox, lane.notices()));
     }
 
-    Lane lane() {
+    @Override
+    public Lane lane() {
         return lane;
     }
 
@@ -134,7 +135,8 @@ final class GroupConsumer implements Consumer {
         learn();
     }
 
-    void notNow(HadronException error) {
+    @Override
+    public void notNow(HadronException error) {
         lastError = error;
         if (!closing && !ended.isDone()) {
             wait.meets(error, Wait.NO_LIMIT);
@@ -142,7 +144,8 @@ final class GroupConsumer implements Consumer {
     }
 
     /** Ends the consumer after an error that is not retryable. */
-    void end(HadronException why) {
+    @Override
+    public void end(HadronException why) {
         lane.unlisten(options.stream(), learn);
         inbox.end(why);
         joined.completeExceptionally(why);

@@ -1,24 +1,17 @@
 package io.hadron.client.internal.consume;
 
 import io.hadron.client.HadronException;
-import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchFormatException;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the messages delivered by all partitions until the application takes them, and limits how
- * many it holds unsettled. The thread that takes a message decodes it. Any thread.
+ * many it holds unsettled. Any thread.
  */
-final class Inbox {
+final class Inbox extends PushInbox<Push, GroupDelivery> {
     private final int maxInFlight;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final ArrayDeque<Push> pushes = new ArrayDeque<>();
-    private final BatchCodec codec = new BatchCodec();
 
     /** Messages taken before but not yet passed to the application. They count as unsettled. */
     private final ArrayDeque<GroupDelivery> pending = new ArrayDeque<>();
@@ -26,8 +19,6 @@ final class Inbox {
     private final Suspects suspects = new Suspects();
     private boolean leaving;
     private int out;
-    private int waiters;
-    private @Nullable HadronException ended;
 
     Inbox(int maxInFlight) {
         this.maxInFlight = maxInFlight;
@@ -48,13 +39,6 @@ final class Inbox {
         }
     }
 
-    /** Wakes one waiting thread per message. */
-    private void wake(int messages) {
-        for (int i = Math.min(messages, waiters); i > 0; i--) {
-            changed.signal();
-        }
-    }
-
     /** Notes that this many messages are settled. */
     void settled(int count) {
         lock.lock();
@@ -63,36 +47,6 @@ final class Inbox {
             out -= count;
             if (wasFull) {
                 wake(count);
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /**
-     * Waits for a message.
-     *
-     * @return null if the time is over
-     * @throws HadronException the reason why the consumer ended
-     */
-    @Nullable GroupDelivery take(long deadlineNanos) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            while (true) {
-                GroupDelivery next = poll();
-                if (next != null) {
-                    return next;
-                }
-                long left = deadlineNanos - System.nanoTime();
-                if (left <= 0) {
-                    return null;
-                }
-                waiters++;
-                try {
-                    long unused = changed.awaitNanos(left);
-                } finally {
-                    waiters--;
-                }
             }
         } finally {
             lock.unlock();
@@ -135,7 +89,8 @@ final class Inbox {
         }
     }
 
-    private @Nullable GroupDelivery poll() {
+    @Override
+    @Nullable GroupDelivery poll() {
         if (ended != null) {
             throw HadronException.of(ended.fault(), ended);
         }
@@ -170,23 +125,10 @@ final class Inbox {
         }
     }
 
-    /**
-     * Ends the inbox. All current and later calls of {@link #take} fail with the first reason
-     * given.
-     */
-    void end(HadronException why) {
-        lock.lock();
-        try {
-            if (ended == null) {
-                ended = why;
-                pushes.clear();
-                pending.clear();
-                codec.close();
-                changed.signalAll();
-            }
-        } finally {
-            lock.unlock();
-        }
+    @Override
+    void clear() {
+        super.clear();
+        pending.clear();
     }
 
     /** Ends the inbox, and returns its messages and all later ones to the group. */

@@ -4,30 +4,21 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.ReadMemory;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.ReadOpened;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the records received by a reader, and keeps its position in each partition. Any thread.
  */
-final class ReadInbox {
+final class ReadInbox extends PushInbox<ReadPush, ReceivedMessage> {
     private static final long UNKNOWN = -1;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final ArrayDeque<ReadPush> pushes = new ArrayDeque<>();
-    private final BatchCodec codec = new BatchCodec();
     private long[] positions;
     private long[] origins;
     private long[] committedEnds;
-    private @Nullable HadronException ended;
 
     /** The next offset to hand out, or -1, and the origin of the offset before it. */
     record Place(long offset, long originBefore) {}
@@ -89,7 +80,7 @@ final class ReadInbox {
                 int index = push.session().index();
                 committedEnds[index] = Math.max(committedEnds[index], push.committedEnd());
                 pushes.addLast(push);
-                changed.signalAll();
+                wake(Integer.MAX_VALUE); // the records are not counted before they are decoded
             }
         } finally {
             lock.unlock();
@@ -120,32 +111,21 @@ final class ReadInbox {
         }
     }
 
-    /** Waits for a record; null = the time is over. */
-    @Nullable ReceivedMessage take(long deadlineNanos) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            while (true) {
-                ReadPush push = skipEmpty();
-                if (ended != null) {
-                    throw HadronException.of(
-                            ended.fault(),
-                            ended.getCause() instanceof ReadMemory.TooLarge batch ? batch : ended);
-                }
-                if (push != null) {
-                    ReceivedMessage message = push.take(codec);
-                    positions[push.session().index()] = message.offset() + 1;
-                    origins[push.session().index()] = message.originId();
-                    return message;
-                }
-                long left = deadlineNanos - System.nanoTime();
-                if (left <= 0) {
-                    return null;
-                }
-                long unused = changed.awaitNanos(left);
-            }
-        } finally {
-            lock.unlock();
+    @Override
+    @Nullable ReceivedMessage poll() {
+        ReadPush push = skipEmpty();
+        if (ended != null) {
+            throw HadronException.of(
+                    ended.fault(),
+                    ended.getCause() instanceof ReadMemory.TooLarge batch ? batch : ended);
         }
+        if (push == null) {
+            return null;
+        }
+        ReceivedMessage message = push.take(codec);
+        positions[push.session().index()] = message.offset() + 1;
+        origins[push.session().index()] = message.originId();
+        return message;
     }
 
     /** Returns the oldest push with an unread record, and removes finished pushes before it. */
@@ -203,20 +183,6 @@ final class ReadInbox {
         } catch (BatchFormatException e) {
             push.session().damaged(e);
             return null;
-        }
-    }
-
-    void end(HadronException why) {
-        lock.lock();
-        try {
-            if (ended == null) {
-                ended = why;
-                pushes.clear();
-                codec.close();
-                changed.signalAll();
-            }
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -2,7 +2,6 @@ package io.hadron.client.internal.consume;
 
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
-import io.hadron.client.internal.net.ChannelHandler;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.proto.ErrorCode;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * One open channel of a reader on one partition. Unless noted otherwise, methods run on the event
  * loop.
  */
-final class ReadSession implements ChannelHandler {
+final class ReadSession implements PartitionChannel.LeaderSession {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** The objects of a push, beside its frame. */
@@ -36,7 +35,8 @@ final class ReadSession implements ChannelHandler {
         this.connection = connection;
     }
 
-    void channel(long id) {
+    @Override
+    public void channel(long id) {
         channel = id;
     }
 
@@ -144,14 +144,16 @@ final class ReadSession implements ChannelHandler {
     }
 
     /** Ends the session from this side, since the node does not. */
-    void abandon(HadronException why) {
+    @Override
+    public void abandon(HadronException why) {
         if (open) {
             closeChannel();
             ended(why);
         }
     }
 
-    void close() {
+    @Override
+    public void close() {
         if (open) {
             open = false;
             closeChannel();

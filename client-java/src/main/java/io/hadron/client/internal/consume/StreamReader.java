@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads partitions of a stream. Any thread. */
-final class StreamReader implements Reader {
+final class StreamReader implements Reader, PartitionChannel.Owner {
     private static final long REFRESH_MS = 30_000;
 
     private final Lane lane;
@@ -72,7 +72,8 @@ final class StreamReader implements Reader {
         this.wait = new Wait(lane.notices(), "reading " + stream);
     }
 
-    Lane lane() {
+    @Override
+    public Lane lane() {
         return lane;
     }
 
@@ -211,14 +212,16 @@ final class StreamReader implements Reader {
         }
     }
 
-    void notNow(HadronException error) {
+    @Override
+    public void notNow(HadronException error) {
         lastError = error;
         if (!closing) {
             wait.meets(error, Wait.NO_LIMIT);
         }
     }
 
-    void end(HadronException why) {
+    @Override
+    public void end(HadronException why) {
         inbox.end(why);
         ready.completeExceptionally(why);
     }
