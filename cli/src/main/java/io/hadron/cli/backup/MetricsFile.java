@@ -1,5 +1,6 @@
 package io.hadron.cli.backup;
 
+import io.hadron.core.text.PrometheusText;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Manifest;
@@ -32,12 +33,12 @@ record MetricsFile(Path path) {
         String name = String.valueOf(path.getFileName());
         String label = name.replaceFirst("\\.prom$", "").replaceAll("[^\\w.-]", "_");
         String text =
-                """
-                # HELP hadron_backup_last_point_timestamp_seconds The time of the newest point.
-                # TYPE hadron_backup_last_point_timestamp_seconds gauge
-                hadron_backup_last_point_timestamp_seconds{backup="%s"} %s
-                """
-                        .formatted(label, point.time().getEpochSecond());
+                new PrometheusText("hadron_backup_")
+                        .metric("last_point_timestamp_seconds", "The time of the newest point.")
+                        .series(
+                                point.time().getEpochSecond(),
+                                PrometheusText.label("backup", label))
+                        .toString();
         try {
             Path draft = Files.writeString(path.resolveSibling("." + name + ".tmp"), text);
             Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE);

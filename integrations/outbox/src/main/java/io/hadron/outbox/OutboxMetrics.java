@@ -1,5 +1,6 @@
 package io.hadron.outbox;
 
+import io.hadron.core.text.PrometheusText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.sql.SQLException;
@@ -90,29 +91,26 @@ final class OutboxMetrics implements AutoCloseable {
 
     /** One scrape at a time opens a connection to the database. */
     private synchronized String page() {
-        String page =
-                line("working", working ? 1 : 0)
-                        + line("published_total", published.sum())
-                        + line("duplicates_total", duplicates.sum())
-                        + line("refused_total", refused.sum());
+        PrometheusText page = new PrometheusText("hadron_outbox_");
+        page.metric("working").series(working ? 1 : 0);
+        page.metric("published_total").series(published.sum());
+        page.metric("duplicates_total").series(duplicates.sum());
+        page.metric("refused_total").series(refused.sum());
         try {
             TableStatus table = status();
             Double age = table.oldestSeconds();
-            return page
-                    + line("database_up", 1)
-                    + line("rows_waiting", table.waiting())
-                    + line("rows_refused", table.refused() + passedOver)
-                    + line("rows_skipped", table.skipped())
-                    + (age == null ? "" : line("oldest_age_seconds", age));
+            page.metric("database_up").series(1);
+            page.metric("rows_waiting").series(table.waiting());
+            page.metric("rows_refused").series(table.refused() + passedOver);
+            page.metric("rows_skipped").series(table.skipped());
+            if (age != null) {
+                page.metric("oldest_age_seconds").series(age);
+            }
         } catch (SQLException | OutboxException | CompletionException e) {
             // A missing figure must not look like an empty table.
-            return page + line("database_up", 0);
+            page.metric("database_up").series(0);
         }
-    }
-
-    private static String line(String name, Number value) {
-        return "# TYPE hadron_outbox_%1$s %2$s\nhadron_outbox_%1$s %3$s\n"
-                .formatted(name, name.endsWith("_total") ? "counter" : "gauge", value);
+        return page.toString();
     }
 
     @Override
