@@ -1,6 +1,5 @@
 package io.hadron.control.stream;
 
-import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
@@ -20,10 +19,5 @@ public record PartitionPlace(ObjectId stream, QualifiedName name, int index) {
     /** Whether the partition is the log of a transaction controller. */
     public boolean holdsDecisions() {
         return name.equals(TransactionStream.NAME);
-    }
-
-    /** Whether the partition is the log of a coordinator of Kafka's groups. */
-    public boolean holdsKafkaGroups() {
-        return name.equals(KafkaGroupStream.NAME);
     }
 }

@@ -95,11 +95,6 @@ public final class OutboxConfig {
         return config;
     }
 
-    /** Returns a table's name if it is safe in SQL: one or two identifiers, which may be quoted. */
-    public static String tableName(String text) {
-        return new TableName(text).toString();
-    }
-
     private static ZoneId zone(String text) {
         try {
             return ZoneId.of(text);
