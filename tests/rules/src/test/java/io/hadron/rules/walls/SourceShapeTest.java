@@ -15,6 +15,10 @@ class SourceShapeTest {
 
     private static final int MAX_LINES = 500;
 
+    /** Tables of numbers on the wire only grow, and an enum cannot be split. */
+    private static final List<String> TABLES =
+            List.of("proto/ErrorCode.java", "proto/frame/Method.java");
+
     @Test
     void noFileIsTooLong() throws IOException {
         var sources = Project.sources();
@@ -27,7 +31,7 @@ class SourceShapeTest {
         for (var source : sources) {
             try (var lines = Files.lines(source)) {
                 var count = lines.count();
-                if (count > MAX_LINES) {
+                if (count > MAX_LINES && TABLES.stream().noneMatch(source::endsWith)) {
                     found.add(source + ": " + count);
                 }
             }
