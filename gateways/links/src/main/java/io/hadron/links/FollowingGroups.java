@@ -2,7 +2,7 @@ package io.hadron.links;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
-import io.hadron.client.internal.progress.ProgressCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.ProgressReading;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.core.cluster.MetadataView;
@@ -14,6 +14,7 @@ import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressInstall;
 import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.server.api.ApiConnection;
+import io.hadron.server.api.progress.ProgressInstalls;
 import io.hadron.server.link.LinkHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -115,7 +116,8 @@ final class FollowingGroups implements ProgressSync {
     private void copy(LinkHost host, HadronClient source, List<MirrorProgress> mirrors)
             throws InterruptedException {
         ProgressReading reading =
-                ProgressCalls.of(source.admin())
+                ClientTools.of(source.admin())
+                        .progress()
                         .readForLink(
                                 mirrors.stream().map(each -> each.mirror.sourceName()).toList(),
                                 mirrors.stream()
@@ -135,8 +137,7 @@ final class FollowingGroups implements ProgressSync {
         while (!open.isEmpty()) {
             List<Install> step = nextStep(open);
             Iterator<ProgressInstalled> results =
-                    host.api()
-                            .progressInstalls()
+                    ProgressInstalls.of(host.api())
                             .install(
                                     step.stream().map(Install::wire).toList(),
                                     id -> Objects.requireNonNull(epochs.get(id)),

@@ -1,5 +1,6 @@
 package io.hadron.links;
 
+import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.link.LinkHost;
 import io.hadron.server.link.LinkService;
 
@@ -8,7 +9,7 @@ public final class LinkStart implements LinkService {
     @Override
     public AutoCloseable start(LinkHost host) {
         NodeLinks links = new NodeLinks(host);
-        host.api().links().attach(new LinkAnswers(host, links));
+        LinkAccess.of(host.api()).attach(new LinkAnswers(host, links));
         host.metrics().mirrors(links::sample);
         host.watch().onChange(links::metadataChanged);
         links.metadataChanged();

@@ -11,6 +11,7 @@ import io.hadron.core.mirror.SourceSight;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.ObjectId;
+import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.link.LinkHost;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -148,7 +149,7 @@ final class MirrorNotes {
     }
 
     private CompletableFuture<?> send(List<MirrorCommand.Note> notes) {
-        CommandSender sender = host.api().links().node().sender();
+        CommandSender sender = LinkAccess.of(host.api()).node().sender();
         return CompletableFuture.allOf(
                 notes.stream()
                         .gather(Gatherers.windowFixed(MetadataCommand.MAX_BATCH))

@@ -1,7 +1,7 @@
 package io.hadron.links;
 
 import io.hadron.client.HadronClient;
-import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.client.internal.copy.CopyReader;
 import io.hadron.client.internal.copy.CopyRequest;
@@ -22,6 +22,7 @@ import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ImportRequest;
 import io.hadron.proto.wire.ImportResponse;
+import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.link.LinkHost;
 import java.nio.ByteBuffer;
@@ -183,7 +184,8 @@ final class PartitionCopy {
         var next = new SourceChannel(thread, this, attempt);
         channel = next;
         reader =
-                ClientRuntime.copies(over.client())
+                ClientTools.of(over.client().admin())
+                        .copies()
                         .read(mirror.source(), request, over.windowBytes(), next);
     }
 
@@ -203,7 +205,7 @@ final class PartitionCopy {
     }
 
     private void trim(long before) {
-        var led = host.api().links().partition(group);
+        var led = LinkAccess.of(host.api()).partition(group);
         if (led != null) {
             led.shard()
                     .execute(() -> {

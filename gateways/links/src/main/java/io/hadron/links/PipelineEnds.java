@@ -1,7 +1,7 @@
 package io.hadron.links;
 
 import io.hadron.client.admin.StreamMetadata;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.proto.wire.StateInstall;
@@ -9,6 +9,8 @@ import io.hadron.proto.wire.StateInstalled;
 import io.hadron.proto.wire.StatePage;
 import io.hadron.proto.wire.StateQuestion;
 import io.hadron.proto.wire.StateSummary;
+import io.hadron.server.api.backup.PipelineStates;
+import io.hadron.server.api.link.LinkAccess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +53,8 @@ record PipelineEnds(StateLine line, PartitionCopy copy, Mirror mirror, String na
             throw new StateFailure("the source shows no such partition", true);
         }
         StreamMetadata.PartitionMetadata at = stream.partitions().get(copy.partition);
-        return LinkCalls.of(view.client().admin())
-                .asSource()
+        return ClientTools.of(view.client().admin())
+                .linkSource()
                 .state(
                         at.leader(),
                         question.setGroup(at.group()).setName(name).build().toByteArray());
@@ -61,9 +63,7 @@ record PipelineEnds(StateLine line, PartitionCopy copy, Mirror mirror, String na
     @Override
     public void install(StateInstall.Builder page) throws StateFailure, InterruptedException {
         StateInstalled result =
-                line.host
-                        .api()
-                        .pipelineStates()
+                PipelineStates.of(line.host.api())
                         .install(
                                 List.of(page.setGroup(copy.group).setName(name).build()),
                                 _ -> mirror.epoch())
@@ -75,7 +75,7 @@ record PipelineEnds(StateLine line, PartitionCopy copy, Mirror mirror, String na
 
     /** Returns the summary of the last whole round in the partition, or null if none is known. */
     @Nullable StateSummary stored() {
-        return line.host.api().links().installedState(copy.group, name);
+        return LinkAccess.of(line.host.api()).installedState(copy.group, name);
     }
 
     /**

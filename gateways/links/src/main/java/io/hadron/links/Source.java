@@ -5,7 +5,7 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.NodeAddress;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.server.link.LinkHost;
@@ -63,7 +63,7 @@ final class Source implements AutoCloseable {
         HadronClient asked = client();
         try {
             return new SourceView(
-                    asked, await(LinkCalls.of(asked.admin()).asSource().streams(names, fresh)));
+                    asked, await(ClientTools.of(asked.admin()).linkSource().streams(names, fresh)));
         } catch (CompletionException e) {
             // A client stays with its first cluster. It outlives other errors, with the nodes that
             // it has learned.

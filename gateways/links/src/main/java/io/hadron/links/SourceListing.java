@@ -6,8 +6,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.CallerDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.StreamMetadata;
-import io.hadron.client.internal.ClientRuntime;
-import io.hadron.client.internal.progress.ProgressCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.ProgressReading;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.proto.ErrorCode;
@@ -30,7 +29,7 @@ final class SourceListing {
     static LinkSourceResponse objects(Source source, LinkSourceRequest request) {
         HadronClient client = source.client();
         // One attempt gives the cause before the caller's time is over.
-        Source.await(ClientRuntime.copies(client).clusterId());
+        Source.await(ClientTools.of(client.admin()).copies().clusterId());
         LinkSourceResponse.Builder all = LinkSourceResponse.newBuilder();
         String kinds =
                 "Stream,Group"
@@ -50,7 +49,8 @@ final class SourceListing {
         if (request.getReadersOfCount() > 0) {
             addReaders(
                     all,
-                    ProgressCalls.of(client.admin())
+                    ClientTools.of(client.admin())
+                            .progress()
                             .readForLink(request.getReadersOfList(), List.of()));
             CallerDescription token = client.admin().access().whoAmI();
             if (token.mode().equals("required")) {

@@ -4,7 +4,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.admin.StreamMetadata.PartitionMetadata;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.SourceCalls;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.mirror.CopyInput;
@@ -83,6 +83,6 @@ record SourceView(HadronClient client, SourceCalls.Streams streams) {
 
     /** Reads committed ends, by the source's control group. Blocks. */
     Map<Long, Long> ends(List<PartitionMetadata> partitions) {
-        return Source.await(LinkCalls.of(client.admin()).asSource().ends(partitions));
+        return Source.await(ClientTools.of(client.admin()).linkSource().ends(partitions));
     }
 }

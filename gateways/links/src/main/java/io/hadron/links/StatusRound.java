@@ -9,6 +9,7 @@ import io.hadron.proto.wire.LinkNodeRequest;
 import io.hadron.proto.wire.LinkProbe;
 import io.hadron.proto.wire.LinkStatusResponse;
 import io.hadron.proto.wire.MirrorStatus;
+import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.link.LinkHost;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ record StatusRound(LinkHost host, LinkAnswers own, MetadataView view, LinkProbe 
             if (node == null || !node.isUp()) {
                 throw new IOException("it is down");
             }
-            return host.api().links().node().cluster().mirrors(node, request);
+            return LinkAccess.of(host.api()).node().cluster().mirrors(node, request);
         } catch (IOException e) {
             throw new CompletionException(e);
         }

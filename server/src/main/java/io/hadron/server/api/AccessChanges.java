@@ -33,17 +33,18 @@ import org.slf4j.LoggerFactory;
  * Commits changes of tokens, users and sessions, and waits until they are in force. On virtual
  * threads.
  */
-record AccessChanges(
+public record AccessChanges(
         Api.Node node, Supplier<MetadataView> metadata, ServingWatch watch, SecurityConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger(AccessChanges.class);
     private static final long PATIENCE_SECONDS = 4;
 
-    AccessView fresh() throws RequestFailure, InterruptedException {
+    public AccessView fresh() throws RequestFailure, InterruptedException {
         return new FreshMetadata(node.controller()).fresh().access();
     }
 
     /** Commits a command, and returns a view that contains it. */
-    AccessView grant(Supplier<AccessCommand> command) throws RequestFailure, InterruptedException {
+    public AccessView grant(Supplier<AccessCommand> command)
+            throws RequestFailure, InterruptedException {
         awaitHere(commit(command));
         return metadata.get().access();
     }
@@ -52,7 +53,7 @@ record AccessChanges(
      * Commits a command that takes access away, and waits until each node has closed the
      * connections concerned.
      */
-    Revoked revoke(Admissions admissions, Supplier<AccessCommand> command)
+    public Revoked revoke(Admissions admissions, Supplier<AccessCommand> command)
             throws RequestFailure, InterruptedException {
         return spread(admissions, commit(command));
     }
@@ -127,7 +128,7 @@ record AccessChanges(
         return answer.build();
     }
 
-    AccessSyncResponse sync(Admissions admissions, AccessSyncRequest request)
+    public AccessSyncResponse sync(Admissions admissions, AccessSyncRequest request)
             throws RequestFailure, InterruptedException {
         awaitHere(request.getIndex());
         admissions.checkAll();
@@ -164,7 +165,7 @@ record AccessChanges(
     }
 
     /** Makes a value whose constructor checks the input of a client. */
-    static <T> T valid(Supplier<T> value) throws RequestFailure {
+    public static <T> T valid(Supplier<T> value) throws RequestFailure {
         try {
             return value.get();
         } catch (IllegalArgumentException e) {
@@ -172,13 +173,13 @@ record AccessChanges(
         }
     }
 
-    static RequestFailure invalid(String message, String advice) {
+    public static RequestFailure invalid(String message, String advice) {
         return new RequestFailure(
                 Failures.builder(ErrorCode.INVALID_REQUEST, message).setAdvice(advice).build());
     }
 
     /** The failure for an entry that was removed again before its creation was answered. */
-    static RequestFailure gone(String what) {
+    public static RequestFailure gone(String what) {
         return new RequestFailure(
                 Failures.builder(
                                 ErrorCode.REVISION_CONFLICT,

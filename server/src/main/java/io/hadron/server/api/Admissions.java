@@ -79,13 +79,13 @@ public final class Admissions {
                                                             api,
                                                             stranger.as(accepted.identity()),
                                                             new Channels())
-                                                    .refusal(method, null, needs));
+                                                    .refusal(method, needs));
                             case Refused refusal -> Optional.of(refusal.failure());
                         });
     }
 
     /** Authenticates and audits a caller that keeps no connection at the door. */
-    CompletableFuture<Authentication> visit(
+    public CompletableFuture<Authentication> visit(
             Caller stranger, String method, Credentials credentials, boolean plain) {
         return identify(stranger, method, credentials)
                 .thenApply(result -> {
@@ -103,7 +103,8 @@ public final class Admissions {
     }
 
     /** Checks the credentials for a session or a renewal, which must be right in every mode. */
-    CompletableFuture<Authentication> prove(Caller caller, String method, Credentials credentials) {
+    public CompletableFuture<Authentication> prove(
+            Caller caller, String method, Credentials credentials) {
         return judge(caller, method, credentials, true);
     }
 
@@ -131,7 +132,8 @@ public final class Admissions {
                 });
     }
 
-    Admission enter(Caller caller, String method, Accepted accepted, Consumer<Failure> disconnect) {
+    public Admission enter(
+            Caller caller, String method, Accepted accepted, Consumer<Failure> disconnect) {
         ApiConnection connection = api.connect(caller);
         Failure excess = connection.excess();
         if (excess != null) {
@@ -149,7 +151,7 @@ public final class Admissions {
                 connection, accepted.expiresInMs(parts.clocks.wall().millis()));
     }
 
-    void renew(ApiConnection connection, Accepted next) throws RequestFailure {
+    public void renew(ApiConnection connection, Accepted next) throws RequestFailure {
         Pass pass = passes.get(connection);
         if (pass == null) {
             // No revocation would reach the new identity.

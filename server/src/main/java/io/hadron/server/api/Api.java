@@ -21,14 +21,15 @@ import io.hadron.server.cluster.Membership;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.quota.Quotas;
 import io.hadron.server.topic.TopicRouter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ public final class Api {
 
     final Handlers handlers;
     final RoleQuotas roleQuotas;
+    private final NodeParts parts;
+    private final Map<Function<NodeParts, ?>, Object> built = new HashMap<>();
     private final Admissions admissions;
     final Shares waiting = new Shares(MAX_WAITING);
     private final Set<ApiConnection> connections = ConcurrentHashMap.newKeySet();
@@ -79,6 +82,7 @@ public final class Api {
             ServingWatch watch,
             TrafficObserver traffic) {
         handlers = new Handlers(config, node, metadata, partitions, watch, traffic);
+        parts = new NodeParts(this, config, node, watch);
         SecurityMode mode = config.security().mode();
         onlyReports = mode == SecurityMode.MIXED;
         policy = mode == SecurityMode.OPEN ? () -> Policy.OPEN : RolePolicy.following(metadata);
@@ -90,40 +94,20 @@ public final class Api {
         node.cluster().whenAlone(handlers.watches::sendAway);
     }
 
-    /** Returns the rows of all tables. */
-    public static List<Operation<?>> operations() {
-        return Stream.of(
-                        DataOperations.TABLE,
-                        AdminOperations.TABLE,
-                        AccessOperations.TABLE,
-                        BackupOperations.TABLE,
-                        KafkaGroupOperations.TABLE,
-                        ProgressOperations.TABLE,
-                        LinkStatusOperations.TABLE,
-                        SecureOperations.TABLE)
-                .flatMap(Table::rows)
-                .toList();
+    /** Returns the handlers of a table. One table's builder may ask for those of another. */
+    @SuppressWarnings("unchecked") // each value was made by its key
+    <H> H built(Function<NodeParts, H> build) {
+        synchronized (built) {
+            if (!built.containsKey(build)) {
+                built.put(build, build.apply(parts));
+            }
+            return (H) built.get(build);
+        }
     }
 
     /** The audit trail of this node. Operations are recorded without a call. */
     public AuditQueue audit() {
         return handlers.audit;
-    }
-
-    public KafkaGroupHost kafkaGroups() {
-        return handlers.kafkaGroups;
-    }
-
-    public ProgressInstalls progressInstalls() {
-        return handlers.progressInstalls;
-    }
-
-    public PipelineStates pipelineStates() {
-        return handlers.pipelineStates;
-    }
-
-    public LinkAccess links() {
-        return handlers.links;
     }
 
     /** Returns the status of the schedules that this node leads. Blocks. */

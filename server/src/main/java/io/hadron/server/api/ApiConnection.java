@@ -107,18 +107,22 @@ public final class ApiConnection implements AutoCloseable {
         Reply<A> reply = client;
         boolean takenOver = false;
         try {
-            R request = steps.reading().of(input.message());
-            Needs needs = steps.needs().apply(request);
+            R request = steps.check().reading().of(input.message());
+            Needs needs = steps.check().needs().apply(request);
+            AuditSubject.Source subject = steps.check().subject().apply(request, needs);
             if (operation.mode == Mode.BLOCKING) {
                 checkpoint.catchUpFor(needs);
             }
             // Read before the check, so that a handler never takes a later guard for the checking
             // one.
             Guard guard = checkpoint.guard();
-            checkpoint.require(operation.name(), request, needs);
-            reply = api.handlers.door.watch(guard.caller(), operation, request, needs, client);
+            checkpoint.require(operation.name(), needs, subject);
+            reply = api.handlers.door.watch(guard.caller(), operation, request, subject, client);
             reply = api.handlers.door.watchRecords(guard, request, input, reply);
-            steps.handler().handle(api.handlers, new Call<>(this, guard, request, input, reply));
+            if (operation.mode == Mode.BLOCKING) {
+                api.handlers.system.before(request);
+            }
+            steps.handler().handle(api, new Call<>(this, guard, request, input, reply));
             takenOver = operation.mode == Mode.TAKING_OVER;
         } catch (RequestFailure e) {
             reply.fail(e.failure());
@@ -149,17 +153,7 @@ public final class ApiConnection implements AutoCloseable {
             if (closed) {
                 throw new RequestFailure(ErrorCode.CONNECTION_LOST, "the connection is closed");
             }
-            Q request = input.message();
-            Needs needs = operation.needs.apply(request);
-            checkpoint.require(operation.name(), request, needs);
-            api.handlers.door.opened(caller(), operation, request, needs);
-            Feed<A, P> charged =
-                    new QuotaFeed<>(
-                            feed, quota, request, it -> it.equals(channels.feedOf(channel)));
-            operation.handler.open(
-                    api.handlers,
-                    request,
-                    new ClientChannel<>(channels, channel, operation.name(), needs, charged));
+            openChecked(operation, operation.steps, channel, input.message(), feed);
         } catch (RequestFailure e) {
             feed.end(e.failure());
         } catch (RuntimeException e) {
@@ -167,6 +161,28 @@ public final class ApiConnection implements AutoCloseable {
         } finally {
             input.release();
         }
+    }
+
+    private <Q extends MessageLite, R, A extends MessageLite, P extends MessageLite>
+            void openChecked(
+                    Operation<Q> operation,
+                    Operation.Opening<Q, R, A, P> steps,
+                    long channel,
+                    Q message,
+                    Feed<A, P> feed)
+                    throws RequestFailure {
+        R request = steps.check().reading().of(message);
+        Needs needs = steps.check().needs().apply(request);
+        AuditSubject.Source subject = steps.check().subject().apply(request, needs);
+        checkpoint.require(operation.name(), needs, subject);
+        api.handlers.door.opened(caller(), operation, request, subject);
+        Feed<A, P> charged =
+                new QuotaFeed<>(feed, quota, message, it -> it.equals(channels.feedOf(channel)));
+        steps.opener()
+                .open(
+                        api,
+                        request,
+                        new ClientChannel<>(channels, channel, operation.name(), needs, charged));
     }
 
     private Failure defect(Operation<?> operation, RuntimeException e) {
@@ -182,7 +198,6 @@ public final class ApiConnection implements AutoCloseable {
         Failure refusal =
                 checkpoint.refusal(
                         DataOperations.PRODUCE.name(),
-                        null,
                         Needs.partition(Right.PUBLISH, controlGroup));
         return refusal != null
                 ? refusal

@@ -17,15 +17,15 @@ import java.util.function.Supplier;
  * The parts of authentication that admissions and the operations on tokens, users and sessions
  * share.
  */
-final class AuthParts {
-    final Clocks clocks = Clocks.SYSTEM;
-    final HashQueue hashes = new HashQueue();
+public final class AuthParts {
+    public final Clocks clocks = Clocks.SYSTEM;
+    public final HashQueue hashes = new HashQueue();
     final SignedTokens signedTokens = new SignedTokens(clocks.wall());
-    final SecurityConfig config;
+    public final SecurityConfig config;
     final boolean offersTls;
-    final Supplier<AccessView> access;
+    public final Supplier<AccessView> access;
     final Confirmations confirmations;
-    final Authenticator authenticator;
+    public final Authenticator authenticator;
     final TokenUses uses;
 
     AuthParts(ServerConfig config, Api.Node node, Supplier<MetadataView> metadata) {

@@ -67,6 +67,6 @@ public final class Catalog {
 
     /** Returns the failure for a request that must not run, or null. A refusal is audited. */
     public @Nullable Failure refusal(String operation, Needs needs) {
-        return connection.checkpoint.refusal(operation, null, needs);
+        return connection.checkpoint.refusal(operation, needs);
     }
 }

@@ -91,8 +91,7 @@ record ChangeAnswers(
     private long check(Call<SchemaRequests.Documents, ?> call)
             throws RequestFailure, InterruptedException {
         long version = fresh.fresh().schemaVersion();
-        call.checkpoint()
-                .require(AdminOperations.APPLY.name(), call.request(), call.request().needs());
+        call.checkpoint().require(AdminOperations.APPLY.name(), call.request().needs());
         return version;
     }
 

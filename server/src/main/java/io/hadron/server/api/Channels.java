@@ -77,8 +77,7 @@ final class Channels {
     /** Ends the channels whose needs the caller no longer meets. */
     void checkAgain(Checkpoint checkpoint) {
         byId.forEach((id, open) -> {
-            Failure refusal =
-                    checkpoint.refusal(open.channel.operation(), null, open.channel.needs());
+            Failure refusal = checkpoint.refusal(open.channel.operation(), open.channel.needs());
             if (refusal == null) {
                 open.source.checkAgain(checkpoint);
             } else if (byId.remove(id, open)) {

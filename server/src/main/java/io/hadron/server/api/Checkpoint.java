@@ -59,7 +59,12 @@ final class Checkpoint {
     }
 
     /** Returns the failure for a request that must not run, or null. */
-    @Nullable Failure refusal(String operation, @Nullable Object request, Needs needs) {
+    @Nullable Failure refusal(String operation, Needs needs) {
+        return refusal(operation, needs, AuditSubject.namedBy(needs));
+    }
+
+    /** As above, for a request whose objects are not those of its needs. */
+    @Nullable Failure refusal(String operation, Needs needs, AuditSubject.Source subject) {
         Failure suspension = api.suspension();
         if (suspension != null
                 && !guard().allows(Right.CLUSTER_OPERATE, Target.CLUSTER)
@@ -77,26 +82,28 @@ final class Checkpoint {
         if (refusal != null) {
             record(
                     operation,
-                    request,
-                    needs,
+                    subject,
                     api.onlyReports ? refusal : guard.forReports().refusal(needs));
         }
         return api.onlyReports ? null : refusal;
     }
 
     /** An id that this node does not know yet is no missing right. */
-    private void record(
-            String operation, @Nullable Object request, Needs needs, @Nullable Failure cause) {
+    private void record(String operation, AuditSubject.Source subject, @Nullable Failure cause) {
         if (cause != null && cause.getCode() == ErrorCode.FORBIDDEN.number()) {
-            api.handlers.door.refused(caller(), operation, request, needs, cause, !api.onlyReports);
+            api.handlers.door.refused(caller(), operation, subject, cause, !api.onlyReports);
             if (api.onlyReports) {
                 api.wouldRefuse().note(caller(), operation, cause.getMessage());
             }
         }
     }
 
-    void require(String operation, Object request, Needs needs) throws RequestFailure {
-        Failure refusal = refusal(operation, request, needs);
+    void require(String operation, Needs needs) throws RequestFailure {
+        require(operation, needs, AuditSubject.namedBy(needs));
+    }
+
+    void require(String operation, Needs needs, AuditSubject.Source subject) throws RequestFailure {
+        Failure refusal = refusal(operation, needs, subject);
         if (refusal != null) {
             throw new RequestFailure(refusal);
         }
@@ -120,7 +127,7 @@ final class Checkpoint {
                 : new Reply<>() {
                     @Override
                     public void answer(A value, List<Payload> batches) {
-                        Failure refusal = refusal(operation, null, needs);
+                        Failure refusal = refusal(operation, needs);
                         if (refusal == null) {
                             reply.answer(value, batches);
                         } else {
@@ -139,9 +146,7 @@ final class Checkpoint {
     /**
      * Returns a reply that records a request as a change, for a handler that finds it to be one.
      */
-    <A> Reply<A> asChange(Operation<?> operation, Object request, Reply<A> reply) {
-        AuditSubject subject =
-                AuditSubject.of(request, Needs.EVERY_CALLER, api.handlers.metadata.get());
+    <A> Reply<A> asChange(Operation<?> operation, AuditSubject subject, Reply<A> reply) {
         return api.handlers.door.watch(
                 caller(), new DataOrders.Order(operation.name(), subject), reply);
     }

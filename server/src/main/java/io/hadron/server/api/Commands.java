@@ -10,7 +10,7 @@ import io.hadron.proto.wire.Outcome;
 import java.util.concurrent.ExecutionException;
 
 /** Sends commands to the cluster controller and waits for their outcomes. On virtual threads. */
-final class Commands {
+public final class Commands {
     private final CommandSender sender;
 
     Commands(CommandSender sender) {
@@ -31,6 +31,16 @@ final class Commands {
             case SubmitResult.Unknown unknown ->
                     throw unavailable(unknown.reason(), Outcome.UNKNOWN);
         };
+    }
+
+    /** As {@link #send}, but a rejection fails the request. */
+    public MetadataOutcome commit(MetadataCommand command)
+            throws RequestFailure, InterruptedException {
+        MetadataOutcome outcome = send(command);
+        if (outcome instanceof MetadataOutcome.Rejected rejected) {
+            throw SchemaWire.rejected(rejected.problems());
+        }
+        return outcome;
     }
 
     private static RequestFailure unavailable(String reason, Outcome outcome) {

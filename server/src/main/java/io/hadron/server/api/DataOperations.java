@@ -50,138 +50,128 @@ import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 
-/**
- * The operations of applications. A row has a name, a parser, the needs of a request, and a
- * handler.
- */
+/** The operations of applications. */
 public final class DataOperations {
-    static final Table TABLE = new Table();
+    public static final Table<Handlers> TABLE = new Table<>(api -> api.handlers);
 
     private static final Needs CALLER_OR_NODE = Needs.EVERY_CALLER.or(Needs.cluster(Right.NODE));
 
     // ------------------------------------------------------------------ streams
 
     public static final Unary<MetadataRequest, MetadataResponse> METADATA =
-            TABLE.blocking(
-                    "METADATA",
-                    MetadataRequest.parser(),
-                    DataOperations::viewing,
-                    (node, call) -> node.cluster.sureMetadata(call.request(), call.guard()::shows));
+            TABLE.row("METADATA", MetadataRequest.parser())
+                    .needs(DataOperations::viewing)
+                    .unaudited()
+                    .blocking((node, call) ->
+                            node.cluster.sureMetadata(call.request(), call.guard()::shows));
 
     public static final Streaming<WatchRequest, MetadataResponse, MetadataResponse> WATCH_METADATA =
-            TABLE.streaming(
-                    "WATCH_METADATA",
-                    WatchRequest.parser(),
-                    request -> Needs.stream(Right.VIEW, request.getStream()),
-                    (node, request, channel) -> node.watches.watch(request, channel));
+            TABLE.row("WATCH_METADATA", WatchRequest.parser())
+                    .needs(request -> Needs.stream(Right.VIEW, request.getStream()))
+                    .unaudited()
+                    .onlyWatches()
+                    .streaming((node, request, channel) -> node.watches.watch(request, channel));
 
     public static final Unary<AllocateProducerRequest, AllocateProducerResponse> ALLOCATE_PRODUCER =
-            TABLE.blocking(
-                    "ALLOCATE_PRODUCER",
-                    Table.unread(AllocateProducerRequest.getDefaultInstance()),
-                    _ -> Needs.EVERY_CALLER,
-                    (node, _) -> node.newProducer());
+            TABLE.row(
+                            "ALLOCATE_PRODUCER",
+                            Table.unread(AllocateProducerRequest.getDefaultInstance()))
+                    .needs(Needs.EVERY_CALLER)
+                    .unaudited()
+                    .blocking((node, _) -> node.newProducer());
 
     /** The payload is one record batch. The partition writes its offset and term into it. */
     public static final Unary<ProduceRequest, ProduceResponse> PRODUCE =
-            TABLE.takingOver(
-                    "PRODUCE",
-                    ProduceRequest.parser(),
-                    request -> Needs.partition(Right.PUBLISH, request.getGroup()),
-                    (node, call) -> node.produce.produce(call));
+            TABLE.row("PRODUCE", ProduceRequest.parser())
+                    .needs(request -> Needs.partition(Right.PUBLISH, request.getGroup()))
+                    .unaudited()
+                    .publishes()
+                    .takingOver((node, call) -> node.produce.produce(call));
 
     public static final Unary<OffsetRequest, OffsetResponse> OFFSET =
-            TABLE.atOnce(
-                    "OFFSET",
-                    OffsetRequest.parser(),
-                    request -> Needs.partition(Right.VIEW, request.getGroup()),
-                    (node, call) -> node.read.offset(call.request(), call.reply()));
+            TABLE.row("OFFSET", OffsetRequest.parser())
+                    .needs(request -> Needs.partition(Right.VIEW, request.getGroup()))
+                    .unaudited()
+                    .atOnce((node, call) -> node.read.offset(call.request(), call.reply()));
 
     public static final Unary<FetchRequest, FetchResponse> FETCH =
-            TABLE.atOnce(
-                    "FETCH",
-                    FetchRequest.parser(),
-                    DataOperations::fetching,
-                    DataOperations::fetch);
+            TABLE.row("FETCH", FetchRequest.parser())
+                    .needs(DataOperations::fetching)
+                    .auditedAsRead()
+                    .atOnce(DataOperations::fetch);
 
     public static final Streaming<ReadOpenRequest, ReadOpened, ReadPush> READ_OPEN =
-            TABLE.streaming(
-                    "READ_OPEN",
-                    ReadOpenRequest.parser(),
-                    request -> Needs.partition(Right.CONSUME, request.getGroup()),
-                    (node, request, channel) -> node.read.readOpen(request, channel));
+            TABLE.row("READ_OPEN", ReadOpenRequest.parser())
+                    .needs(request -> Needs.partition(Right.CONSUME, request.getGroup()))
+                    .auditedAsRead()
+                    .streaming((node, request, channel) -> node.read.readOpen(request, channel));
 
     public static final Streaming<CopyOpenRequest, CopyOpened, CopyPush> COPY_OPEN =
-            TABLE.streaming(
-                    "COPY_OPEN",
-                    CopyOpenRequest.parser(),
-                    request -> Needs.partition(Right.CONSUME, request.getGroup()),
-                    (node, request, channel) -> node.copies.open(request, channel));
+            TABLE.row("COPY_OPEN", CopyOpenRequest.parser())
+                    .needs(request -> Needs.partition(Right.CONSUME, request.getGroup()))
+                    .auditedAsRead()
+                    .streaming((node, request, channel) -> node.copies.open(request, channel));
 
     public static final Unary<ImportRequest, ImportResponse> IMPORT =
-            TABLE.takingOver(
-                    "IMPORT",
-                    ImportRequest.parser(),
-                    request ->
+            TABLE.row("IMPORT", ImportRequest.parser())
+                    .needs(request ->
                             Needs.partition(Right.PUBLISH, request.getGroup())
-                                    .and(Needs.partition(Right.MANAGE, request.getGroup())),
-                    (node, call) ->
+                                    .and(Needs.partition(Right.MANAGE, request.getGroup())))
+                    .unaudited() // creation and promotion of the mirrors record a restore
+                    .publishes()
+                    .takingOver((node, call) ->
                             node.imports.append(call.request(), call.input(), false, call.reply()));
 
     // ------------------------------------------------------------------ consumer groups
 
     public static final Streaming<SubscribeRequest, Subscribed, Delivery> SUBSCRIBE =
-            TABLE.streaming(
-                    "SUBSCRIBE",
-                    SubscribeRequest.parser(),
-                    DataOperations::consuming,
-                    (node, request, channel) -> node.consume.subscribe(request, channel));
+            TABLE.row("SUBSCRIBE", SubscribeRequest.parser())
+                    .needs(DataOperations::consuming)
+                    .auditedAsRead()
+                    .streaming(
+                            (node, request, channel) -> node.consume.subscribe(request, channel));
 
     /** Works only on the caller's own channel, which ends when the caller loses its rights. */
     public static final Unary<SettleRequest, SettleResponse> SETTLE =
-            TABLE.atOnce(
-                    "SETTLE",
-                    SettleParser.INSTANCE,
-                    _ -> Needs.EVERY_CALLER,
-                    (node, call) -> node.consume.settle(call));
+            TABLE.row("SETTLE", SettleParser.INSTANCE)
+                    .needs(Needs.EVERY_CALLER)
+                    .unaudited()
+                    .atOnce((node, call) -> node.consume.settle(call));
 
     // ------------------------------------------------------------------ transactions
 
     public static final Unary<TxPrepareRequest, TxPrepareResponse> TX_PREPARE =
-            TABLE.blocking(
-                    "TX_PREPARE",
-                    Table.unread(TxPrepareRequest.getDefaultInstance()),
-                    _ -> Needs.EVERY_CALLER,
-                    (node, _) -> node.transactions.prepare());
+            TABLE.row("TX_PREPARE", Table.unread(TxPrepareRequest.getDefaultInstance()))
+                    .needs(Needs.EVERY_CALLER)
+                    .unaudited()
+                    .blocking((node, _) -> node.transactions.prepare());
 
     public static final Streaming<TxOpenRequest, TxLease, TxEnded> TX_OPEN =
-            TABLE.streaming(
-                    "TX_OPEN",
-                    TxOpenRequest.parser(),
-                    request -> Needs.partition(Right.VIEW, request.getGroup()),
-                    (node, request, channel) -> node.transact.open(request, channel));
+            TABLE.row("TX_OPEN", TxOpenRequest.parser())
+                    .needs(request -> Needs.partition(Right.VIEW, request.getGroup()))
+                    .unaudited()
+                    .streaming((node, request, channel) -> node.transact.open(request, channel));
 
     public static final Unary<TxLeaseRequest, TxLease> TX_LEASE =
-            TABLE.atOnce(
-                    "TX_LEASE",
-                    TxLeaseRequest.parser(),
-                    _ -> Needs.EVERY_CALLER,
-                    (node, call) -> node.transact.lease(call));
+            TABLE.row("TX_LEASE", TxLeaseRequest.parser())
+                    .needs(Needs.EVERY_CALLER)
+                    .unaudited()
+                    .atOnce((node, call) -> node.transact.lease(call));
 
     public static final Unary<TxRequest, TxResponse> TX =
-            TABLE.takingOver(
-                    "TX",
-                    TxRequest.parser(),
-                    Needs.OfStatements::new,
-                    (node, call) -> node.transact.statements(call));
+            TABLE.row("TX", TxRequest.parser())
+                    .needs(Needs.OfStatements::new)
+                    .unaudited()
+                    .publishes()
+                    .takingOver((node, call) -> node.transact.statements(call));
 
     /** Only the controller knows the owner of a transaction, so the handler checks it. */
     public static final Unary<TxQuestion, TxInfo> TX_STATUS =
-            TABLE.blocking(
-                    "TX_STATUS",
-                    TxQuestion.parser(),
-                    request -> Needs.partition(Right.VIEW, request.getGroup()),
-                    (node, call) ->
+            TABLE.row("TX_STATUS", TxQuestion.parser())
+                    .needs(request -> Needs.partition(Right.VIEW, request.getGroup()))
+                    .unaudited()
+                    .subject((asked, _) -> TransactionAnswers.subject(asked))
+                    .blocking((node, call) ->
                             call.shown()
                                     .of(
                                             node.transactions.status(
@@ -190,50 +180,46 @@ public final class DataOperations {
     // ------------------------------------------------------------------ stages
 
     public static final Streaming<StageOpenRequest, StageOpened, TaskPush> STAGE_OPEN =
-            TABLE.streaming(
-                    "STAGE_OPEN",
-                    StageOpenRequest.parser(),
-                    DataOperations::working,
-                    (node, request, channel) -> node.pipelines.open(request, channel));
+            TABLE.row("STAGE_OPEN", StageOpenRequest.parser())
+                    .needs(DataOperations::working)
+                    .auditedAsRead()
+                    .streaming((node, request, channel) -> node.pipelines.open(request, channel));
 
     /** A report writes outputs, so it must not use the moment before a refused channel ends. */
     public static final Unary<TaskReportRequest, TaskReportResponse> STAGE_REPORT =
-            TABLE.takingOver(
-                    "STAGE_REPORT",
-                    TaskReportRequest.parser(),
-                    request -> new Needs.OfChannel(request.getChannel()),
-                    (node, call) -> node.pipelines.report(call));
+            TABLE.row("STAGE_REPORT", TaskReportRequest.parser())
+                    .needs(request -> new Needs.OfChannel(request.getChannel()))
+                    .unaudited()
+                    .takingOver((node, call) -> node.pipelines.report(call));
 
     // ------------------------------------------------------------------ topics
 
     public static final Unary<TopicPublishRequest, TopicDone> TOPIC_PUBLISH =
-            TABLE.atOnce(
-                    "TOPIC_PUBLISH",
-                    TopicPublishRequest.parser(),
-                    DataOperations::sending,
-                    (node, call) -> node.topics.publish(call));
+            TABLE.row("TOPIC_PUBLISH", TopicPublishRequest.parser())
+                    .needs(DataOperations::sending)
+                    .unaudited()
+                    .publishes()
+                    .atOnce((node, call) -> node.topics.publish(call));
 
     public static final Streaming<TopicOpenRequest, TopicDone, TopicPush> TOPIC_OPEN =
-            TABLE.streaming(
-                    "TOPIC_OPEN",
-                    TopicOpenRequest.parser(),
-                    DataOperations::listening,
-                    (node, request, channel) -> node.topics.open(request, channel));
+            TABLE.row("TOPIC_OPEN", TopicOpenRequest.parser())
+                    .needs(DataOperations::listening)
+                    .auditedAsRead()
+                    .streaming((node, request, channel) -> node.topics.open(request, channel));
 
     public static final Unary<TopicAskRequest, TopicDone> TOPIC_ASK =
-            TABLE.atOnce(
-                    "TOPIC_ASK",
-                    TopicAskRequest.parser(),
-                    request -> Needs.topic(Right.TOPICS_SEND, request.getTopic()),
-                    (node, call) -> node.topics.ask(call));
+            TABLE.row("TOPIC_ASK", TopicAskRequest.parser())
+                    .needs(request -> Needs.topic(Right.TOPICS_SEND, request.getTopic()))
+                    .unaudited()
+                    .publishes()
+                    .atOnce((node, call) -> node.topics.ask(call));
 
     /** The router takes a reply only from the caller that got the question. */
     public static final Unary<TopicReplyRequest, TopicDone> TOPIC_REPLY =
-            TABLE.atOnce(
-                    "TOPIC_REPLY",
-                    TopicReplyRequest.parser(),
-                    _ -> CALLER_OR_NODE,
-                    (node, call) -> node.topics.reply(call));
+            TABLE.row("TOPIC_REPLY", TopicReplyRequest.parser())
+                    .needs(CALLER_OR_NODE)
+                    .unaudited()
+                    .atOnce((node, call) -> node.topics.reply(call));
 
     private DataOperations() {}
 

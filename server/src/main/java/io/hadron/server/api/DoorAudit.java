@@ -19,7 +19,6 @@ import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.UpgradeRequest;
 import io.hadron.server.api.access.Guard;
-import io.hadron.server.api.access.Needs;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditSink;
 import java.util.ArrayList;
@@ -51,17 +50,21 @@ final class DoorAudit {
 
     /** Notes an allowed request. Its answer or failure must go to the returned reply. */
     <A> Reply<A> watch(
-            Caller caller, Operation<?> operation, Object request, Needs needs, Reply<A> reply) {
-        if (operation.audited == Audited.NOT || operation.audited == Audited.READ) {
-            opened(caller, operation, request, needs);
+            Caller caller,
+            Operation<?> operation,
+            Object request,
+            AuditSubject.Source source,
+            Reply<A> reply) {
+        if (operation.audited() == Audited.NOT || operation.audited() == Audited.READ) {
+            opened(caller, operation, request, source);
             return reply;
         }
-        AuditSubject subject = AuditSubject.of(request, needs, metadata.get());
+        AuditSubject subject = source.in(metadata.get());
         String method = operation.name();
         return new Reply<>() {
             @Override
             public void answer(A value, List<Payload> batches) {
-                if (operation.audited == Audited.LOGIN) {
+                if (operation.audited() == Audited.LOGIN) {
                     sink.record(AuditEvent.login(caller, method));
                 } else if (value instanceof ChangeResponse response) {
                     applied(caller, method, subject, response);
@@ -76,7 +79,7 @@ final class DoorAudit {
 
             @Override
             public void fail(Failure failure) {
-                if (operation.audited == Audited.LOGIN) {
+                if (operation.audited() == Audited.LOGIN) {
                     sink.record(AuditEvent.failedLogin(caller, method, failure));
                 } else {
                     changed(caller, method, subject, failure);
@@ -123,11 +126,11 @@ final class DoorAudit {
     }
 
     /** Notes an allowed request for a channel. */
-    void opened(Caller caller, Operation<?> operation, Object request, Needs needs) {
-        if (operation.audited == Audited.NOT) {
+    void opened(Caller caller, Operation<?> operation, Object request, AuditSubject.Source source) {
+        if (operation.audited() == Audited.NOT) {
             return;
         }
-        List<String> objects = AuditSubject.of(request, needs, metadata.get()).objects();
+        List<String> objects = source.in(metadata.get()).objects();
         DataOrders.Order order =
                 request instanceof SubscribeRequest joining
                         ? DataOrders.of(joining, metadata.get())
@@ -148,11 +151,10 @@ final class DoorAudit {
     void refused(
             Caller caller,
             String method,
-            @Nullable Object request,
-            Needs needs,
+            AuditSubject.Source source,
             Failure failure,
             boolean enforced) {
-        List<String> objects = AuditSubject.of(request, needs, metadata.get()).objects();
+        List<String> objects = source.in(metadata.get()).objects();
         sink.record(
                 enforced
                         ? AuditEvent.refusal(caller, method, objects, failure)

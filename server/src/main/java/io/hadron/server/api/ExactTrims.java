@@ -22,9 +22,7 @@ public record ExactTrims(ApiConnection connection) {
         if (readOnly != null) {
             Failure forbidden =
                     connection.checkpoint.refusal(
-                            AdminOperations.TRIM.name(),
-                            null,
-                            Needs.partition(Right.MANAGE, group));
+                            AdminOperations.TRIM.name(), Needs.partition(Right.MANAGE, group));
             reply.fail(forbidden == null ? readOnly : forbidden);
             return;
         }

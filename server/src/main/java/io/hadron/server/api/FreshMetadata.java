@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * cluster controller, so use it only where older metadata would give a wrong answer. On virtual
  * threads.
  */
-final class FreshMetadata {
+public final class FreshMetadata {
     private static final long TIMEOUT_MS = 5_000;
     private static final long CATCH_UP_MS = 1_000;
 
@@ -28,16 +28,16 @@ final class FreshMetadata {
         this.controller = controller;
     }
 
-    MetadataView fresh() throws RequestFailure, InterruptedException {
+    public MetadataView fresh() throws RequestFailure, InterruptedException {
         return fresh(TIMEOUT_MS);
     }
 
     /** Brings this node's metadata up to date, if that takes only a moment. Returns true if so. */
-    boolean catchUp() throws InterruptedException {
+    public boolean catchUp() throws InterruptedException {
         return catchUp(CATCH_UP_MS);
     }
 
-    boolean catchUp(long timeoutMs) throws InterruptedException {
+    public boolean catchUp(long timeoutMs) throws InterruptedException {
         try {
             fresh(timeoutMs);
             return true;
@@ -47,7 +47,7 @@ final class FreshMetadata {
     }
 
     /** A {@link TermCheck}. Any thread. */
-    void isNewest(long group, long term, Consumer<Boolean> then) {
+    public void isNewest(long group, long term, Consumer<Boolean> then) {
         ClusterController known = controller.get();
         if (known == null) {
             then.accept(false);

@@ -7,7 +7,6 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.GroupPartition;
-import io.hadron.server.api.access.KafkaGroupNeeds;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,12 +39,6 @@ public record GroupFigures(ApiConnection connection) {
             }
         }
         return figures;
-    }
-
-    /** Whether a group {@code kafka:ID} exists. Throws if its coordinator does not answer. */
-    public boolean isKafkaGroup(String id) throws RequestFailure, InterruptedException {
-        return connection.checkpoint.guard().refusal(KafkaGroupNeeds.view(id)) == null
-                && connection.api.handlers.kafkaGroups.answers.exists(id);
     }
 
     /** Whether this node is the partition's leader, even if it does not serve yet. */

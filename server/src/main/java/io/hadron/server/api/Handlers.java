@@ -6,10 +6,6 @@ import io.hadron.control.shard.ReadMemory;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.proto.wire.AllocateProducerResponse;
-import io.hadron.proto.wire.AuditRequest;
-import io.hadron.proto.wire.AuditResponse;
-import io.hadron.proto.wire.NodeGroupsRequest;
-import io.hadron.proto.wire.NodeGroupsResponse;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.config.ServerConfig;
@@ -17,7 +13,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** The parts of a node that carry out the operations. */
+/**
+ * The handlers that {@link DataOperations}, {@link AdminOperations} and the doors of Kafka's
+ * protocol share. Every other table builds its own.
+ */
 final class Handlers {
     final Executor virtualThreads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
@@ -37,9 +36,6 @@ final class Handlers {
 
     final TransactionRequests transact;
     final TransactionAnswers transactions;
-    final BackupAnswers backups;
-    final PipelineStates pipelineStates;
-    final AccessCopies accessCopies;
     final ConsumeRequests consume;
     final PipelineRequests pipelines;
     final InstanceRequests instances;
@@ -50,26 +46,11 @@ final class Handlers {
     final ScheduleAnswers schedules;
     final ScheduleOrders scheduleOrders;
     final ChangeAnswers changes;
-    final PromotionAnswers promotions;
     final GroupAnswers groups;
-    final KafkaGroupHost kafkaGroups;
-    final ProgressReads progressReads;
-    final ProgressInstalls progressInstalls;
-    final LinkAccess links;
     final ProducerIds producerIds;
     final AuthParts auth;
     final AccessChanges accessChanges;
-    final TokenAnswers tokens;
-    final UserAnswers users;
-    final SessionAnswers sessions;
-    final StatusAnswers status;
-    final DiskRoom room;
     final NamespaceUse use;
-    final NodeAnswers nodes;
-    final RebalanceAnswers rebalance;
-    final UpgradeAnswers upgrades;
-    final JoinAnswers joins;
-    final SecureAnswers secure;
 
     Handlers(
             ServerConfig config,
@@ -102,14 +83,8 @@ final class Handlers {
         this.instances = new InstanceRequests(pipelines, lookup, checks);
         this.topics = new TopicRequests(node.topics(), checks, metadata);
         this.cluster = new ClusterAnswers(metadata, fresh, config.limits().recordBytes());
-        this.backups = new BackupAnswers(lookup, fresh, cluster);
-        this.pipelineStates = new PipelineStates(lookup, fresh);
         this.watches = new MetadataWatches(cluster, virtualThreads);
         this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions, node.cluster());
-        this.kafkaGroups = new KafkaGroupHost(node, lookup, fresh);
-        this.progressReads = new ProgressReads(lookup, fresh, kafkaGroups.nodes);
-        this.progressInstalls = new ProgressInstalls(lookup, kafkaGroups.nodes, system, commands);
-        this.links = new LinkAccess(node, lookup, fresh);
         this.schema =
                 new SchemaAnswers(
                         metadata,
@@ -132,37 +107,13 @@ final class Handlers {
                         new ScheduleStart(sight::clockErrorMs));
         this.scheduleOrders =
                 new ScheduleOrders(commands, fresh, watch, changes.start(), schedules);
-        this.promotions = new PromotionAnswers(commands, watch);
         this.producerIds = new ProducerIds(commands);
         this.auth = new AuthParts(config, node, metadata);
         this.accessChanges = new AccessChanges(node, metadata, watch, config.security());
-        this.tokens = new TokenAnswers(auth, accessChanges);
-        this.users = new UserAnswers(auth, accessChanges);
-        this.accessCopies = new AccessCopies(auth, accessChanges);
-        this.sessions = new SessionAnswers(auth, accessChanges);
-        this.status = new StatusAnswers(node);
-        this.room = new DiskRoom(config.node().data(), config.storage().fullBelow().bytes());
         this.use = new NamespaceUse(metadata, partitions.quotas());
-        this.nodes = new NodeAnswers(node, commands, fresh, status);
-        this.rebalance = new RebalanceAnswers(commands, fresh, node.cluster());
-        this.upgrades = new UpgradeAnswers(commands, fresh);
-        this.joins =
-                new JoinAnswers(metadata, commands, node.membership(), config.security().mode());
-        this.secure = new SecureAnswers(config, node, commands, fresh);
     }
 
     AllocateProducerResponse newProducer() throws RequestFailure, InterruptedException {
         return AllocateProducerResponse.newBuilder().setProducerId(producerIds.next()).build();
-    }
-
-    /** Only survivors need the newest metadata; the rest is answered without other nodes, too. */
-    NodeGroupsResponse nodeGroups(NodeGroupsRequest request)
-            throws RequestFailure, InterruptedException {
-        boolean survivor = request.getRole().equals("survivor");
-        return status.groups(survivor ? fresh.fresh() : metadata.get(), request);
-    }
-
-    AuditResponse audit(AuditRequest request) throws RequestFailure, InterruptedException {
-        return AuditAnswer.of(fresh.fresh().audit(), request.getLimit());
     }
 }

@@ -113,7 +113,7 @@ public final class KafkaTransactions {
     }
 
     private void require(String operation, Needs needs) throws RequestFailure {
-        Failure refusal = checkpoint.refusal(operation, null, needs);
+        Failure refusal = checkpoint.refusal(operation, needs);
         if (refusal != null) {
             throw new RequestFailure(refusal);
         }

@@ -3,32 +3,38 @@ package io.hadron.server.api;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.hadron.server.api.access.Needs;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One row of a {@link Table}.
+ * One row of a {@link Table}. {@link TableRow} explains its facts.
  *
  * @param <Q> the request
  */
 public abstract sealed class Operation<Q extends MessageLite> {
-    private final String name;
-    private final Parser<Q> parser;
-    final Audited audited;
+    private final Facts<Q> facts;
 
-    private Operation(String name, Parser<Q> parser) {
-        this.name = name;
-        this.parser = parser;
-        this.audited = Audited.of(name);
+    private Operation(Facts<Q> facts) {
+        this.facts = facts;
     }
 
     /** The name for messages and logs. The native protocol's method has this name too. */
     public String name() {
-        return name;
+        return facts.name();
     }
 
     /** Decodes a request, for protocols that carry protobuf. */
     public Parser<Q> parser() {
-        return parser;
+        return facts.parser();
+    }
+
+    public boolean has(Trait trait) {
+        return facts.traits().contains(trait);
+    }
+
+    Audited audited() {
+        return facts.audited();
     }
 
     /** An operation with one answer, for {@link ApiConnection#call}. */
@@ -37,8 +43,8 @@ public abstract sealed class Operation<Q extends MessageLite> {
         final Mode mode;
         final Steps<Q, ?, A> steps;
 
-        Unary(String name, Parser<Q> parser, Mode mode, Steps<Q, ?, A> steps) {
-            super(name, parser);
+        Unary(Facts<Q> facts, Mode mode, Steps<Q, ?, A> steps) {
+            super(facts);
             this.mode = mode;
             this.steps = steps;
         }
@@ -48,15 +54,18 @@ public abstract sealed class Operation<Q extends MessageLite> {
     public static final class Streaming<
                     Q extends MessageLite, A extends MessageLite, P extends MessageLite>
             extends Operation<Q> {
-        final Function<Q, Needs> needs;
-        final Opener<Q, A, P> handler;
+        final Opening<Q, ?, A, P> steps;
 
-        Streaming(
-                String name, Parser<Q> parser, Function<Q, Needs> needs, Opener<Q, A, P> handler) {
-            super(name, parser);
-            this.needs = needs;
-            this.handler = handler;
+        Streaming(Facts<Q> facts, Opening<Q, ?, A, P> steps) {
+            super(facts);
+            this.steps = steps;
         }
+    }
+
+    public enum Trait {
+        FROM_MEMBERS,
+        PUBLISHES,
+        ONLY_WATCHES
     }
 
     enum Mode {
@@ -65,22 +74,31 @@ public abstract sealed class Operation<Q extends MessageLite> {
         BLOCKING
     }
 
-    /** The needs and the handler see the same reading {@code R} of a request. */
-    record Steps<Q, R, A>(Reading<Q, R> reading, Function<R, Needs> needs, Handler<R, A> handler) {}
+    record Facts<Q>(String name, Parser<Q> parser, Audited audited, Set<Trait> traits) {}
+
+    /** Needs, audit and handler see the same reading {@code R} of a request. */
+    record Check<Q, R>(
+            Reading<Q, R> reading,
+            Function<R, Needs> needs,
+            BiFunction<R, Needs, AuditSubject.Source> subject) {}
+
+    record Steps<Q, R, A>(Check<Q, R> check, Handler<Api, R, A> handler) {}
+
+    record Opening<Q, R, A, P>(Check<Q, R> check, Opener<Api, R, A, P> opener) {}
 
     /** Interprets a request before the check, so it must not look at the node. */
     @FunctionalInterface
-    interface Reading<Q, R> {
+    public interface Reading<Q, R> {
         R of(Q request) throws RequestFailure;
     }
 
     @FunctionalInterface
-    interface Handler<Q, A> {
-        void handle(Handlers node, Call<Q, A> call) throws RequestFailure, InterruptedException;
+    public interface Handler<H, R, A> {
+        void handle(H handlers, Call<R, A> call) throws RequestFailure, InterruptedException;
     }
 
     @FunctionalInterface
-    interface Opener<Q, A, P> {
-        void open(Handlers node, Q request, ClientChannel<A, P> channel) throws RequestFailure;
+    interface Opener<H, R, A, P> {
+        void open(H handlers, R request, ClientChannel<A, P> channel) throws RequestFailure;
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions of requests on this node. Any thread. */
-record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
+public record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
     private static final int WOKEN_AHEAD = 128;
 
     /**
@@ -32,12 +32,12 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
      * @throws RequestFailure if this node has no open replica of it; names the leader if it is
      *     known
      */
-    StreamController partition(long group) throws RequestFailure {
+    public StreamController partition(long group) throws RequestFailure {
         return require(group, partitions.partition(group));
     }
 
     /** See {@link Partitions#consult}. */
-    StreamController consult(long group) throws RequestFailure {
+    public StreamController consult(long group) throws RequestFailure {
         return require(group, partitions.consult(group));
     }
 
@@ -45,7 +45,7 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
      * Wakes a vacant partition with the next ones of its stream. For requests that clients send to
      * one partition after another: each would wait for its own term.
      */
-    void wakeAhead(ObjectId stream, int index) {
+    public void wakeAhead(ObjectId stream, int index) {
         MetadataView view = metadata.get();
         for (int ahead = 0; ahead < WOKEN_AHEAD; ahead++) {
             ControlGroup next = view.controlGroup(ControlGroupKind.SPC, stream, index + ahead);
@@ -57,7 +57,7 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
         }
     }
 
-    void wakeAhead(long group) {
+    public void wakeAhead(long group) {
         StreamController partition = partitions.peek(group);
         if (partition != null) {
             wakeAhead(partition.place().stream(), partition.place().index());
@@ -80,7 +80,7 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
         return partition;
     }
 
-    TransactionController transactions(long group) throws RequestFailure {
+    public TransactionController transactions(long group) throws RequestFailure {
         TransactionController controller = partitions.transactions(group);
         if (controller == null) {
             PartitionPlace place = partition(group).place();

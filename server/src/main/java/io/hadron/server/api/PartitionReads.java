@@ -49,7 +49,7 @@ public final class PartitionReads {
             SharedFetch.Wanted wanted = part.wanted();
             Needs needs = Needs.partition(Right.CONSUME, wanted.group());
             try {
-                connection.checkpoint.require(FETCH, wanted, needs);
+                connection.checkpoint.require(FETCH, needs);
                 StreamController partition = node.read.lookup().partition(wanted.group());
                 audit(partition.place().stream(), needs);
                 fetch.add(
@@ -74,7 +74,8 @@ public final class PartitionReads {
                 audited.clear();
             }
             audited.add(stream);
-            node.door.opened(connection.caller(), DataOperations.FETCH, stream, needs);
+            node.door.opened(
+                    connection.caller(), DataOperations.FETCH, stream, AuditSubject.namedBy(needs));
         }
     }
 
@@ -85,7 +86,7 @@ public final class PartitionReads {
             long group, long term, OffsetQuestion question, Reply<OffsetQuestion.Found> reply) {
         try {
             connection.checkpoint.require(
-                    DataOperations.OFFSET.name(), question, Needs.partition(Right.VIEW, group));
+                    DataOperations.OFFSET.name(), Needs.partition(Right.VIEW, group));
             StreamController partition = node.read.lookup().consult(group);
             // Sarama repeats a refused question once, without a pause, and then fails.
             partition.rest().afterWake(() -> question.ask(partition, term, reply));

@@ -76,7 +76,7 @@ public final class PartitionWrites {
         Reply<Written> paced = connection.quota().publish(payload.size(), reply);
         try {
             connection.checkpoint.require(
-                    DataOperations.PRODUCE.name(), group, Needs.partition(Right.PUBLISH, group));
+                    DataOperations.PRODUCE.name(), Needs.partition(Right.PUBLISH, group));
             StreamController partition = node.lookup.partition(group);
             BatchInfo batch = check(partition, payload.bytes());
             ProduceCall call =

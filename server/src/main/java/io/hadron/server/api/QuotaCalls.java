@@ -14,17 +14,9 @@ import io.hadron.server.quota.ConnectionQuota;
 import io.hadron.server.quota.Gate;
 import io.hadron.server.quota.HeldMessages;
 import java.util.List;
-import java.util.Set;
 
 /** Starts the requests of a connection whose caller has a quota. Thread-safe. */
 final class QuotaCalls {
-    private static final Set<Operation<?>> PUBLISHES =
-            Set.of(
-                    DataOperations.PRODUCE,
-                    DataOperations.IMPORT,
-                    DataOperations.TX,
-                    DataOperations.TOPIC_PUBLISH,
-                    DataOperations.TOPIC_ASK);
 
     private static final long MAX_HELD_REPLY_BYTES = 8L << 20;
 
@@ -47,7 +39,7 @@ final class QuotaCalls {
             fetch((Input<FetchRequest>) input, (Reply<FetchResponse>) reply);
         } else if (row.equals(DataOperations.TOPIC_ASK)) {
             ask(operation, input, reply);
-        } else if (PUBLISHES.contains(row)) {
+        } else if (row.has(Operation.Trait.PUBLISHES)) {
             connection.start(operation, input, quota.publish(bytes, reply));
         } else {
             quota.outputs(bytes);

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests of readers without a consumer group, on the partition's shard. */
-record ReadRequests(PartitionLookup lookup) {
+public record ReadRequests(PartitionLookup lookup) {
     void fetch(FetchRequest header, Reply<FetchResponse> reply) throws RequestFailure {
         StreamController partition = lookup.partition(header.getGroup());
         FetchCall call = new FetchCall(partition, header, reply);
@@ -66,7 +66,7 @@ record ReadRequests(PartitionLookup lookup) {
     }
 
     /** Finds the offset of a start position. Calls back on the shard. */
-    static void resolve(StreamController partition, Start start, Consumer<Long> then) {
+    public static void resolve(StreamController partition, Start start, Consumer<Long> then) {
         switch (start.getPosition()) {
             case FIRST, UNRECOGNIZED -> then.accept(partition.log().lowMark());
             case LATEST -> then.accept(partition.log().committedEnd());

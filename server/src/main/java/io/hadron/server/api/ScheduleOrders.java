@@ -93,7 +93,6 @@ record ScheduleOrders(
         call.checkpoint()
                 .require(
                         AdminOperations.SCHEDULE_TRIGGER.name(),
-                        call.request(),
                         Needs.object(Right.PUBLISH, stream));
         StreamInfo target = view.stream(schedule.streamId());
         Failure readOnly =

@@ -85,7 +85,7 @@ public final class SchemaEditor {
         String operation = "GROUP_CONFIGURE";
         MetadataView view = node.metadata.get();
         Needs needs = needsToConfigure(view, changes.group());
-        connection.checkpoint.require(operation, changes, needs);
+        connection.checkpoint.require(operation, needs);
         SystemStreamUse.requireLevel(view, "configs of Kafka's groups", FeatureLevel.KAFKA);
         Failure failure = null;
         try {
@@ -100,7 +100,7 @@ public final class SchemaEditor {
                 AuditEvent.change(
                                 connection.caller(),
                                 operation,
-                                AuditSubject.of(null, needs, view).objects(),
+                                AuditSubject.objectsOf(needs, view),
                                 failure)
                         .withDetail(changes.configs().values().toString()));
         if (failure != null) {
@@ -183,8 +183,7 @@ public final class SchemaEditor {
     /** Checks one change here, since clients repeat refused ones, which would fill the log. */
     private boolean isDue(SchemaEdit edit, ChangeSet change, MetadataView view, boolean dryRun)
             throws InterruptedException {
-        Failure refusal =
-                connection.checkpoint.refusal(operation(change).name(), null, needs(change));
+        Failure refusal = connection.checkpoint.refusal(operation(change).name(), needs(change));
         if (refusal != null) {
             edit.failed(refusal);
             return false;
@@ -217,9 +216,13 @@ public final class SchemaEditor {
     }
 
     private Reply<ChangeResponse> audit(ChangeSet change) {
-        Needs needs = needs(change);
+        AuditSubject.Source subject = AuditSubject.namedBy(needs(change));
         return node.door.watch(
-                connection.caller(), operation(change), needs, needs, Reply.of(_ -> {}, _ -> {}));
+                connection.caller(),
+                operation(change),
+                change,
+                subject,
+                Reply.of(_ -> {}, _ -> {}));
     }
 
     private static Operation<?> operation(ChangeSet change) {

@@ -9,32 +9,32 @@ import io.hadron.server.api.access.Right;
 
 /** The operations that lead a cluster from open to secured, and back. */
 public final class SecureOperations {
-    static final Table TABLE = new Table();
+    public static final Table<SecureAnswers> TABLE =
+            Table.building(parts ->
+                    new SecureAnswers(
+                            parts.config(), parts.node(), parts.commands(), parts.fresh()));
 
     private static final Needs ADMIN = Needs.cluster(Right.CLUSTER_ADMIN);
 
     public static final Unary<SecurityRequest, SecurityResponse> SECURITY_STATUS =
-            TABLE.blocking(
-                    "SECURITY_STATUS",
-                    SecurityRequest.parser(),
-                    _ -> Needs.cluster(Right.CLUSTER_VIEW),
-                    (node, call) ->
-                            node.secure.status(
+            TABLE.row("SECURITY_STATUS", SecurityRequest.parser())
+                    .needs(Needs.cluster(Right.CLUSTER_VIEW))
+                    .unaudited()
+                    .blocking((secure, call) ->
+                            secure.status(
                                     call.connection().api, call.guard().refusal(ADMIN) == null));
 
     public static final Unary<SecurityRequest, SecurityResponse> SECURITY_UNDO =
-            TABLE.blocking(
-                    "SECURITY_UNDO",
-                    SecurityRequest.parser(),
-                    _ -> ADMIN,
-                    (node, call) -> node.secure.undo(call.connection().api));
+            TABLE.row("SECURITY_UNDO", SecurityRequest.parser())
+                    .needs(ADMIN)
+                    .blocking((secure, call) -> secure.undo(call.connection().api));
 
     public static final Unary<SecurityRequest, NodeSecurity> SECURITY_NODE =
-            TABLE.blocking(
-                    "SECURITY_NODE",
-                    SecurityRequest.parser(),
-                    _ -> ADMIN.or(Needs.cluster(Right.NODE)),
-                    (node, call) -> node.secure.own(call.connection().api));
+            TABLE.row("SECURITY_NODE", SecurityRequest.parser())
+                    .needs(ADMIN.or(Needs.cluster(Right.NODE)))
+                    .unaudited()
+                    .fromMembers()
+                    .blocking((secure, call) -> secure.own(call.connection().api));
 
     private SecureOperations() {}
 }

@@ -56,7 +56,7 @@ public final class ServingWatch {
      *
      * @param version of the metadata that first contained the change
      */
-    void await(List<ObjectRef> objects, long version) throws InterruptedException {
+    public void await(List<ObjectRef> objects, long version) throws InterruptedException {
         long left = TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
         lock.lockInterruptibly();
         try {
@@ -77,18 +77,13 @@ public final class ServingWatch {
             case null -> true;
             case SchemaObject.WorkInfo work ->
                     OwnedObjects.refs(work).stream().allMatch(this::serves);
-            case SchemaObject.NamespaceInfo _,
-                    SchemaObject.RoleInfo _,
-                    SchemaObject.IssuerInfo _,
-                    SchemaObject.ScheduleInfo _,
-                    SchemaObject.LinkInfo _ ->
-                    true;
             case SchemaObject.StreamInfo stream ->
                     established(view, ControlGroupKind.SPC, stream.id());
             case SchemaObject.GroupInfo group ->
                     established(view, ControlGroupKind.SCC, group.streamId());
             case SchemaObject.PipelineInfo pipeline ->
                     established(view, ControlGroupKind.SCC, pipeline.streamId());
+            case SchemaObject _ -> true; // other kinds have no partitions
         };
     }
 

@@ -2,6 +2,8 @@ package io.hadron.server.api;
 
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
+import io.hadron.control.transaction.TransactionController;
+import io.hadron.control.transaction.TransactionDesk;
 import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,16 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Calls shards from virtual threads, and waits for their answers. */
-final class ShardCalls {
+public final class ShardCalls {
     private static final long TIMEOUT_MS = 10_000;
 
     private ShardCalls() {}
 
     /** Runs the action on the shard. It answers through the reply, now or later. */
-    static <T> CompletableFuture<T> ask(Shard shard, Consumer<Reply<T>> action) {
+    public static <T> CompletableFuture<T> ask(Shard shard, Consumer<Reply<T>> action) {
         CompletableFuture<T> future = new CompletableFuture<>();
         Reply<T> reply =
                 Reply.of(
@@ -29,8 +32,23 @@ final class ShardCalls {
         return future;
     }
 
+    /** Asks a transaction controller, which must lead here. */
+    public static <T> CompletableFuture<T> askDesk(
+            TransactionController controller, BiConsumer<TransactionDesk, Reply<T>> question) {
+        return ask(
+                controller.partition().shard(),
+                reply -> {
+                    TransactionDesk desk = controller.desk();
+                    if (desk == null) {
+                        reply.fail(controller.partition().notServing());
+                    } else {
+                        question.accept(desk, reply);
+                    }
+                });
+    }
+
     /** Waits for all answers. Throws the first failure. */
-    static <T> List<T> await(List<CompletableFuture<T>> questions)
+    public static <T> List<T> await(List<CompletableFuture<T>> questions)
             throws RequestFailure, InterruptedException {
         List<T> answers = new ArrayList<>();
         for (CompletableFuture<T> question : questions) {
@@ -39,7 +57,8 @@ final class ShardCalls {
         return answers;
     }
 
-    static <T> T await(CompletableFuture<T> question) throws RequestFailure, InterruptedException {
+    public static <T> T await(CompletableFuture<T> question)
+            throws RequestFailure, InterruptedException {
         try {
             return question.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -53,7 +72,7 @@ final class ShardCalls {
     }
 
     /** Waits for all questions within one time limit, and fails those that are still open. */
-    static void settle(Collection<? extends CompletableFuture<?>> questions)
+    public static void settle(Collection<? extends CompletableFuture<?>> questions)
             throws InterruptedException {
         try {
             CompletableFuture.allOf(questions.toArray(CompletableFuture<?>[]::new))

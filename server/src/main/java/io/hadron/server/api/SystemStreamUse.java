@@ -156,7 +156,8 @@ public final class SystemStreamUse {
                 ErrorCode.UNAVAILABLE, "the system streams cannot be created: " + problem);
     }
 
-    static void requireLevel(MetadataView view, String subject, int level) throws RequestFailure {
+    public static void requireLevel(MetadataView view, String subject, int level)
+            throws RequestFailure {
         if (view.featureLevel() < level) {
             throw new RequestFailure(
                     Failures.builder(

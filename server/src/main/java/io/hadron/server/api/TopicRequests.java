@@ -119,7 +119,6 @@ final class TopicRequests {
                         ? call.checkpoint()
                                 .refusal(
                                         DataOperations.TOPIC_PUBLISH.name(),
-                                        call.request(),
                                         new Needs.OnTopics(topics))
                         : null;
         if (refusal == null) {

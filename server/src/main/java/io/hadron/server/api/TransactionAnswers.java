@@ -16,7 +16,6 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
@@ -60,7 +59,9 @@ record TransactionAnswers(PartitionLookup lookup, SystemStreamUse system) {
                             own
                                     ? null
                                     : checkpoint.refusal(
-                                            DataOperations.TX_STATUS.name(), question, foreign);
+                                            DataOperations.TX_STATUS.name(),
+                                            foreign,
+                                            _ -> subject(question));
                     if (refusal == null) {
                         desk.settle(
                                 id,
@@ -68,7 +69,9 @@ record TransactionAnswers(PartitionLookup lookup, SystemStreamUse system) {
                                 own
                                         ? reply
                                         : checkpoint.asChange(
-                                                DataOperations.TX_STATUS, question, reply));
+                                                DataOperations.TX_STATUS,
+                                                subject(question),
+                                                reply));
                     } else {
                         reply.fail(refusal);
                     }
@@ -112,20 +115,10 @@ record TransactionAnswers(PartitionLookup lookup, SystemStreamUse system) {
     private static <T> T ask(
             TransactionController controller, BiConsumer<TransactionDesk, Reply<T>> question)
             throws RequestFailure, InterruptedException {
-        return ShardCalls.await(begin(controller, question));
+        return ShardCalls.await(ShardCalls.askDesk(controller, question));
     }
 
-    static <T> CompletableFuture<T> begin(
-            TransactionController controller, BiConsumer<TransactionDesk, Reply<T>> question) {
-        return ShardCalls.ask(
-                controller.partition().shard(),
-                reply -> {
-                    TransactionDesk desk = controller.desk();
-                    if (desk == null) {
-                        reply.fail(controller.partition().notServing());
-                    } else {
-                        question.accept(desk, reply);
-                    }
-                });
+    static AuditSubject subject(TxQuestion question) {
+        return AuditSubject.of("Transaction/" + TransactionIds.text(question.getId()), "");
     }
 }

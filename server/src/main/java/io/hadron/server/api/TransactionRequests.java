@@ -76,8 +76,7 @@ final class TransactionRequests {
             if (channel != null && !guard.equals(checkedBy)) {
                 checkedBy = guard;
                 channel.rollBackRefused(used ->
-                        checkpoint.refusal(
-                                DataOperations.TX.name(), null, new Needs.OfStatements(used)));
+                        checkpoint.refusal(DataOperations.TX.name(), new Needs.OfStatements(used)));
             }
         }
 

@@ -5,6 +5,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
+import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
 
@@ -16,7 +17,7 @@ public record LinkHost(
         BufferPool buffers,
         BrokerMetrics metrics) {
     public NodeId self() {
-        return api.links().node().self();
+        return LinkAccess.of(api).node().self();
     }
 
     /** The metadata as this node has it, not filtered by rights. */

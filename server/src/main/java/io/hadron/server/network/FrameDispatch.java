@@ -248,13 +248,8 @@ final class FrameDispatch implements FrameSink {
                 : OptionalLong.empty();
     }
 
-    private static boolean opensChannel(Method method) {
-        return method == Method.READ_OPEN
-                || method == Method.COPY_OPEN
-                || method == Method.SUBSCRIBE
-                || method == Method.TX_OPEN
-                || method == Method.STAGE_OPEN
-                || method == Method.TOPIC_OPEN;
+    private boolean opensChannel(Method method) {
+        return context.handler().opensChannel(method);
     }
 
     @Override

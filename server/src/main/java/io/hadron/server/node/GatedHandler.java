@@ -122,6 +122,11 @@ final class GatedHandler implements RequestHandler {
     }
 
     @Override
+    public boolean opensChannel(Method method) {
+        return handler.opensChannel(method);
+    }
+
+    @Override
     public boolean hasChannel(Session session, long channel) {
         return handler.hasChannel(session, channel);
     }

@@ -8,7 +8,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.GroupInfo;
-import io.hadron.server.api.KafkaGroupHost;
+import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.metrics.GroupLag;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -11,6 +11,7 @@ import io.hadron.server.admin.AdminServer;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
+import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.audit.AuditFile;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.cluster.SecurityFit;
@@ -355,7 +356,8 @@ public final class HadronNode implements AutoCloseable {
         metrics.byStream().source(new StreamSample(partitions, store));
         metrics.pipelines().source(new PipelineSample(partitions));
         metrics.schedules(api::ledSchedules);
-        metrics.groupLag(new GroupLagSample(controller::metadata, partitions, api.kafkaGroups()));
+        metrics.groupLag(
+                new GroupLagSample(controller::metadata, partitions, KafkaGroupHost.of(api)));
         metrics.replication(
                 () -> peers == null ? List.of() : peers.figures(),
                 new ReplicationSample(identity.self(), controller::metadata, partitions));

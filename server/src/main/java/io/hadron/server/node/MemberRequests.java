@@ -9,31 +9,19 @@ import io.hadron.control.session.Reply;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.wire.peer.NodeAnswer;
 import io.hadron.proto.wire.peer.NodeCall;
-import io.hadron.server.api.AccessOperations;
-import io.hadron.server.api.AdminOperations;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Input;
-import io.hadron.server.api.KafkaGroupOperations;
-import io.hadron.server.api.LinkStatusOperations;
+import io.hadron.server.api.Operation;
 import io.hadron.server.api.Operation.Unary;
-import io.hadron.server.api.SecureOperations;
+import io.hadron.server.api.tables.AllOperations;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.NodeCalls;
 import io.hadron.server.config.HostPort;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** Passes the requests of other members to the door. The peer handshake has authenticated them. */
 record MemberRequests(Api api, HostPort bound) implements NodeCalls.Receiver {
-    private static final List<Unary<?, ?>> OPERATIONS =
-            List.of(
-                    AdminOperations.BACKLOG,
-                    KafkaGroupOperations.KAFKA_GROUP_NODE,
-                    LinkStatusOperations.LINK_NODE,
-                    AdminOperations.SCHEDULE_NODE,
-                    AccessOperations.ACCESS_SYNC,
-                    SecureOperations.SECURITY_NODE);
 
     @Override
     public void run(NodeId from, NodeCall call, Consumer<NodeAnswer.Builder> reply) {
@@ -42,8 +30,10 @@ record MemberRequests(Api api, HostPort bound) implements NodeCalls.Receiver {
                     NodeAnswer.newBuilder().setResponse(ByteString.copyFromUtf8(bound.toString())));
             return;
         }
-        for (Unary<?, ?> operation : OPERATIONS) {
-            if (operation.name().equals(call.getOperation())) {
+        for (Operation<?> row : AllOperations.ROWS) {
+            if (row instanceof Unary<?, ?> operation
+                    && row.has(Operation.Trait.FROM_MEMBERS)
+                    && row.name().equals(call.getOperation())) {
                 start(operation, from, call, reply);
                 return;
             }

@@ -3,7 +3,7 @@ package io.hadron.server.node;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.server.admin.PortLimits;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.HttpAccess;
+import io.hadron.server.api.credential.HttpAccess;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.gateway.GatewayAccess;
 import io.hadron.server.gateway.GatewayHost;

@@ -15,6 +15,7 @@ import io.hadron.server.api.Admission;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Operation;
+import io.hadron.server.api.tables.AllOperations;
 import io.hadron.server.auth.Credentials;
 import io.hadron.server.session.HelloAnswer;
 import io.hadron.server.session.Request;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Dispatcher implements RequestHandler {
     private final Api api;
     private final Vouchers vouchers;
-    private final Map<Method, Operation<?>> operations = byMethod(Api.operations());
+    private final Map<Method, Operation<?>> operations = byMethod(AllOperations.ROWS);
     private final Map<Long, ApiConnection> connections = new ConcurrentHashMap<>();
 
     /** For a node without a gateway. */
@@ -164,6 +165,12 @@ public final class Dispatcher implements RequestHandler {
         if (connection != null) {
             connection.grant(channel, credit);
         }
+    }
+
+    @Override
+    public boolean opensChannel(Method method) {
+        return operations.get(method) instanceof Operation.Streaming<?, ?, ?> row
+                && !row.has(Operation.Trait.ONLY_WATCHES);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hadron.server.session;
 
+import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
@@ -25,6 +26,9 @@ public interface RequestHandler {
      * @return the refusal, or null
      */
     @Nullable Failure judgeLarge(Session session, long group, int batchBytes);
+
+    /** Returns true if these requests open channels that count towards the limit. */
+    boolean opensChannel(Method method);
 
     /** Answers a request; takes it over. */
     void handle(Request request);

@@ -8,6 +8,7 @@ import io.hadron.control.session.Identity;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.proto.wire.WhoAmIRequest;
+import io.hadron.server.api.credential.AccessOperations;
 import io.hadron.server.fixture.InProcessBroker;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -6,13 +6,23 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.TaskReportKind;
-import io.hadron.server.api.access.Needs;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AuditSubjectTest {
+    @ParameterizedTest
+    @CsvFileSource(resources = "audit.txt", delimiter = '|', quoteCharacter = '`')
+    void aRowNamesItsObjectsAndArgumentsButNoSecret(String name, String request, String entry)
+            throws Exception {
+        Operation<?> row = NeedsTest.operation(name);
+        AuditSubject subject = NeedsTest.read(row, request).subject();
+
+        assertThat((row.audited() + " " + subject.objects() + " " + subject.detail()).strip())
+                .isEqualTo(entry);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "ORDER_CANCEL, cancel",
@@ -23,9 +33,7 @@ class AuditSubjectTest {
     })
     void anOrderIsNamedAsItsCommand(PipelineOrder order, String command) {
         var request = PipelineOrderRequest.newBuilder().setOrder(order).setOffset(7).build();
-        assertThat(
-                        AuditSubject.of(request, new Needs.All(List.of()), MetadataState.genesis())
-                                .detail())
+        assertThat(AdminAudit.order(request, MetadataState.genesis()))
                 .startsWith(command + ", ")
                 .endsWith(", offset 7");
     }
@@ -39,12 +47,7 @@ class AuditSubjectTest {
                         .setStage("pick")
                         .setIndex(2);
         request.getResultBuilder().setKind(TaskReportKind.TASK_REJECT).setReason("secret");
-        assertThat(
-                        AuditSubject.of(
-                                        request.build(),
-                                        new Needs.All(List.of()),
-                                        MetadataState.genesis())
-                                .detail())
+        assertThat(AdminAudit.order(request.build(), MetadataState.genesis()))
                 .containsSubsequence("resolve", "pick", "--index 2 --reject", "offset 7")
                 .doesNotContain("secret");
     }

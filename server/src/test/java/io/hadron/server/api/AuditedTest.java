@@ -2,15 +2,25 @@ package io.hadron.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.proto.wire.StatusRequest;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.tables.AllOperations;
 import org.junit.jupiter.api.Test;
 
 class AuditedTest {
     @Test
-    void anOperationIsAChangeUnlessItIsListed() {
-        assertThat(Audited.of("SOMETHING_NEW")).isEqualTo(Audited.CHANGE);
+    void anOperationIsAChangeUnlessItsRowSaysOtherwise() {
+        var added =
+                Table.building(_ -> "")
+                        .row("SOMETHING_NEW", StatusRequest.parser())
+                        .needs(Needs.EVERY_CALLER)
+                        .blocking((_, call) -> call.request());
+
+        assertThat(added.audited()).isEqualTo(Audited.CHANGE);
+        assertThat(added.has(Operation.Trait.FROM_MEMBERS)).isFalse();
         assertThat(
-                        Api.operations().stream()
-                                .filter(row -> row.audited == Audited.CHANGE)
+                        AllOperations.ROWS.stream()
+                                .filter(row -> row.audited() == Audited.CHANGE)
                                 .map(Operation::name))
                 .contains(
                         "APPLY",

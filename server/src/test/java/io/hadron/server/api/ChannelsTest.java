@@ -35,7 +35,7 @@ class ChannelsTest {
         ApiConnection connection = api.connect(RecordingFeed.CALLER);
         connection.close();
 
-        assertThat(connection.checkpoint.refusal("TEST", null, Needs.EVERY_CALLER))
+        assertThat(connection.checkpoint.refusal("TEST", Needs.EVERY_CALLER))
                 .extracting(Failure::getCode, Failure::getOutcome)
                 .containsExactly(ErrorCode.CONNECTION_LOST.number(), Outcome.DEFINITE);
     }

@@ -11,6 +11,7 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.Target;
+import io.hadron.server.api.tables.AllOperations;
 import io.hadron.server.session.RecordingFeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,18 +51,13 @@ class NeedsTest {
     void eachOperationHasACase() throws IOException {
         assertThat(cases())
                 .extracting(Case::operation)
-                .containsAll(Api.operations().stream().map(Operation::name).toList());
+                .containsAll(AllOperations.ROWS.stream().map(Operation::name).toList());
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     void theRightsSufficeAndEachIsNeeded(Case row) throws Exception {
-        Operation<?> operation =
-                Api.operations().stream()
-                        .filter(each -> each.name().equals(row.operation))
-                        .findFirst()
-                        .orElseThrow();
-        Needs needs = needs(operation, row.request);
+        Needs needs = read(operation(row.operation), row.request).needs();
 
         assertThat(refusal(needs, row.rights::contains)).as("%s", row).isNull();
         for (String missing : row.rights) {
@@ -74,8 +70,17 @@ class NeedsTest {
         }
     }
 
-    private static <Q extends MessageLite> Needs needs(Operation<Q> operation, String text)
-            throws Exception {
+    static Operation<?> operation(String name) {
+        return AllOperations.ROWS.stream()
+                .filter(row -> row.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    record Read(Needs needs, AuditSubject subject) {}
+
+    /** Reads a request in text format as its row does. */
+    static <Q extends MessageLite> Read read(Operation<Q> operation, String text) throws Exception {
         Message.Builder builder = ((Message) operation.parser().parseFrom(new byte[0])).toBuilder();
         TextFormat.merge(
                 text.replace("$orders", "" + Shop.partition("orders", 1))
@@ -85,14 +90,15 @@ class NeedsTest {
                 builder);
         Q request = operation.parser().parseFrom(builder.build().toByteString());
         return switch (operation) {
-            case Operation.Unary<Q, ?> unary -> needs(unary.steps, request);
-            case Operation.Streaming<Q, ?, ?> streaming -> streaming.needs.apply(request);
+            case Operation.Unary<Q, ?> unary -> read(unary.steps.check(), request);
+            case Operation.Streaming<Q, ?, ?> streaming -> read(streaming.steps.check(), request);
         };
     }
 
-    private static <Q, R> Needs needs(Operation.Steps<Q, R, ?> steps, Q request)
-            throws RequestFailure {
-        return steps.needs().apply(steps.reading().of(request));
+    private static <Q, R> Read read(Operation.Check<Q, R> check, Q message) throws RequestFailure {
+        R request = check.reading().of(message);
+        Needs needs = check.needs().apply(request);
+        return new Read(needs, check.subject().apply(request, needs).in(Shop.STATE));
     }
 
     private static @Nullable Failure refusal(Needs needs, Predicate<String> granted) {

@@ -9,6 +9,7 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.tables.AllOperations;
 import io.hadron.server.auth.SecuredNode;
 import io.hadron.server.session.RecordingFeed;
 import java.lang.reflect.Field;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +64,7 @@ class RightsMatrixTest {
     @Test
     void aMissingCheckOfAnyMethodIsFound() throws Exception {
         List<String> unnoticed = new ArrayList<>();
-        for (Operation<?> operation : Api.operations()) {
+        for (Operation<?> operation : AllOperations.ROWS) {
             Set<Method> method = Set.of(Method.valueOf(operation.name()));
             try (AutoCloseable _ = withoutCheck(operation)) {
                 // Only a password lacks the rights of every caller.
@@ -94,7 +94,7 @@ class RightsMatrixTest {
     void aMissingFilterIsFound(Method method, String holder, String violation) throws Exception {
         var operation =
                 (Operation.Unary<?, ?>)
-                        Api.operations().stream()
+                        AllOperations.ROWS.stream()
                                 .filter(row -> row.name().equals(method.name()))
                                 .findAny()
                                 .orElseThrow();
@@ -114,24 +114,24 @@ class RightsMatrixTest {
 
     private static AutoCloseable withoutCheck(Operation<?> operation)
             throws ReflectiveOperationException {
-        Function<Object, Needs> nothing = _ -> Needs.cluster(Right.LOGIN);
         return switch (operation) {
             case Operation.Unary<?, ?> unary ->
                     plant(
                             unary,
                             "steps",
-                            needing(unary.steps, nothing, CHECKED_TWICE.contains(unary.name())));
-            case Operation.Streaming<?, ?, ?> streaming -> plant(streaming, "needs", nothing);
+                            needingNothing(unary.steps, CHECKED_TWICE.contains(unary.name())));
+            case Operation.Streaming<?, ?, ?> streaming ->
+                    plant(streaming, "steps", needingNothing(streaming.steps));
         };
     }
 
-    private static <Q, R, A> Operation.Steps<Q, R, A> needing(
-            Operation.Steps<Q, R, A> steps, Function<Object, Needs> needs, boolean twice) {
-        Operation.Handler<R, A> unchecked =
-                (handlers, call) ->
+    private static <Q, R, A> Operation.Steps<Q, R, A> needingNothing(
+            Operation.Steps<Q, R, A> steps, boolean twice) {
+        Operation.Handler<Api, R, A> unchecked =
+                (api, call) ->
                         steps.handler()
                                 .handle(
-                                        handlers,
+                                        api,
                                         new Call<>(
                                                 OPEN,
                                                 call.guard(),
@@ -139,18 +139,27 @@ class RightsMatrixTest {
                                                 call.input(),
                                                 call.reply()));
         return new Operation.Steps<>(
-                steps.reading(), needs::apply, twice ? unchecked : steps.handler());
+                needingNothing(steps.check()), twice ? unchecked : steps.handler());
+    }
+
+    private static <Q, R, A, P> Operation.Opening<Q, R, A, P> needingNothing(
+            Operation.Opening<Q, R, A, P> steps) {
+        return new Operation.Opening<>(needingNothing(steps.check()), steps.opener());
+    }
+
+    private static <Q, R> Operation.Check<Q, R> needingNothing(Operation.Check<Q, R> check) {
+        return new Operation.Check<>(
+                check.reading(), _ -> Needs.cluster(Right.LOGIN), check.subject());
     }
 
     private static <Q, R, A> Operation.Steps<Q, R, A> unfiltered(Operation.Steps<Q, R, A> steps) {
         return new Operation.Steps<>(
-                steps.reading(),
-                steps.needs(),
-                (handlers, call) -> {
+                steps.check(),
+                (api, call) -> {
                     Guard blind = call.guard().with(call.caller(), Policy.OPEN);
                     steps.handler()
                             .handle(
-                                    handlers,
+                                    api,
                                     new Call<>(
                                             call.connection(),
                                             blind,

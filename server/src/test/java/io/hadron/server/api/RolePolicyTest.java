@@ -136,7 +136,7 @@ class RolePolicyTest {
         for (Api api : List.of(mixed, open)) {
             Checkpoint checkpoint = api.connect(RecordingFeed.CALLER).checkpoint;
             for (Needs needs : List.of(orders, orders, Needs.partition(Right.PUBLISH, 999))) {
-                assertThat(checkpoint.refusal("PRODUCE", null, needs)).isNull();
+                assertThat(checkpoint.refusal("PRODUCE", needs)).isNull();
             }
             assertThat(Shop.STATE.streams()).allMatch(checkpoint.guard()::shows);
         }

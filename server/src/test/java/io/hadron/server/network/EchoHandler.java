@@ -84,6 +84,13 @@ final class EchoHandler implements RequestHandler {
     }
 
     @Override
+    public boolean opensChannel(Method method) {
+        return method == Method.READ_OPEN
+                || method == Method.SUBSCRIBE
+                || method == Method.STAGE_OPEN;
+    }
+
+    @Override
     public boolean hasChannel(Session session, long channel) {
         return false;
     }

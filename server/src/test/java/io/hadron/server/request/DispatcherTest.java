@@ -13,12 +13,13 @@ import io.hadron.proto.wire.DescribeRequest;
 import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ObjectRef;
 import io.hadron.proto.wire.ScheduleRequest;
-import io.hadron.server.api.AdminOperations;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.DataOperations;
+import io.hadron.server.api.NodeOperations;
 import io.hadron.server.api.Operation;
 import io.hadron.server.api.Shop;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.tables.AllOperations;
 import io.hadron.server.session.RecordingSession;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.Session;
@@ -38,11 +39,11 @@ class DispatcherTest {
 
     @Test
     void takesExactlyOneRowForEachMethod() {
-        List<Operation<?>> twice = new ArrayList<>(Api.operations());
-        twice.add(AdminOperations.AUDIT);
+        List<Operation<?>> twice = new ArrayList<>(AllOperations.ROWS);
+        twice.add(NodeOperations.AUDIT);
         assertThatThrownBy(() -> Dispatcher.byMethod(twice)).hasMessageContaining("AUDIT");
 
-        List<Operation<?>> lacking = new ArrayList<>(Api.operations());
+        List<Operation<?>> lacking = new ArrayList<>(AllOperations.ROWS);
         lacking.remove(DataOperations.FETCH);
         assertThatThrownBy(() -> Dispatcher.byMethod(lacking)).hasMessageContaining("FETCH");
     }
@@ -66,6 +67,30 @@ class DispatcherTest {
                 .containsOnly(
                         new Caller(session.id(), session.clientName(), session.remoteAddress()));
         assertThat(request.released.get(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    @Test
+    void everyChannelButAWatchCountsTowardsTheLimit() {
+        assertThat(Method.values())
+                .filteredOn(dispatcher::opensChannel)
+                .contains(
+                        Method.READ_OPEN,
+                        Method.COPY_OPEN,
+                        Method.SUBSCRIBE,
+                        Method.TX_OPEN,
+                        Method.STAGE_OPEN,
+                        Method.TOPIC_OPEN)
+                .doesNotContain(Method.WATCH_METADATA, Method.FETCH, Method.CLOSE);
+    }
+
+    /** Clients pace themselves by the method, and do not see the rows. */
+    @Test
+    void rowsAndClientsAgreeOnThePublishQuota() {
+        Dispatcher.byMethod(AllOperations.ROWS)
+                .forEach((method, row) ->
+                        assertThat(row.has(Operation.Trait.PUBLISHES))
+                                .as(row.name())
+                                .isEqualTo(method.waitsForQuota()));
     }
 
     @Test

@@ -23,7 +23,7 @@ import io.hadron.client.admin.InstanceInfo.Items;
 import io.hadron.client.admin.InstanceInfo.Step;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.Retried;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
 import io.hadron.server.system.RunningNode;
@@ -222,7 +222,8 @@ class OrderWorkflowTest {
         shop.work("fraud", "charge", "pick");
         String id = shop.order("k".repeat(900_000), 4);
         try (Puller<StageTask> puller =
-                        Pulling.tasks(node.client.stage(shop.name, "ship"), new AnyMemory());
+                        ClientTools.pullTasks(
+                                node.client.stage(shop.name, "ship"), new AnyMemory());
                 Offer<StageTask> offer = puller.pull(1, PATIENCE).join().getFirst()) {
             assertThat(offer.bytes()).isGreaterThan(16 << 20);
             assertThat(offer.content().inputList("pick.rest")).hasSize(1_000);
@@ -242,7 +243,7 @@ class OrderWorkflowTest {
         shop.work("fraud", "charge", "ship");
         String id = shop.order("a", 2);
         try (Puller<StageTask> puller =
-                Pulling.tasks(node.client.stage(shop.name, "pick"), new AnyMemory())) {
+                ClientTools.pullTasks(node.client.stage(shop.name, "pick"), new AnyMemory())) {
             for (int i = 0; i < 2; i++) {
                 try (Offer<StageTask> offer = puller.pull(1, PATIENCE).join().getFirst()) {
                     offer.take(PATIENCE).join().complete(pick(offer.content())).join();

@@ -8,7 +8,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.client.StageWorker;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.fixtures.proxy.FaultProxy;
 import io.hadron.fixtures.proxy.LinkKind;
 import io.hadron.fixtures.proxy.Links;
@@ -189,7 +189,7 @@ class ResumedTasksTest {
     void aPulledTaskThatReachedNoWorkerGoesBackUncounted() {
         apply("1h");
         publish(0);
-        try (var puller = Pulling.tasks(client.stage("p", "ship"), new AnyMemory())) {
+        try (var puller = ClientTools.pullTasks(client.stage("p", "ship"), new AnyMemory())) {
             for (int round = 0; round < 2; round++) {
                 var offers = puller.pull(1, Duration.ofSeconds(60)).join();
                 assertThat(offers).hasSize(1);

@@ -3,6 +3,7 @@ package io.hadron.kafka.group;
 import io.hadron.kafka.api.Area;
 import io.hadron.kafka.api.Routes;
 import io.hadron.kafka.group.coordinator.Coordinator;
+import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.kafka.KafkaHost;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -45,7 +46,7 @@ public final class GroupArea implements Area {
     @Override
     public void start() {
         coordinator.start();
-        host.api().kafkaGroups().attach(new OperatorDesk(host, coordinator));
+        KafkaGroupHost.of(host.api()).attach(new OperatorDesk(host, coordinator));
         host.metrics()
                 .gauge(
                         "hadron.kafka.group.keys",

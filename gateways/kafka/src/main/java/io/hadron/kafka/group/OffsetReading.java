@@ -9,7 +9,7 @@ import io.hadron.kafka.topic.Topics;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressOwner;
 import io.hadron.proto.wire.ProgressPage;
-import io.hadron.server.api.KafkaGroupDesk;
+import io.hadron.server.api.kafkagroup.KafkaGroupDesk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

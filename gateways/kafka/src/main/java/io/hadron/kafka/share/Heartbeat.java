@@ -20,10 +20,10 @@ import io.hadron.kafka.topic.Topics;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.Catalog;
 import io.hadron.server.api.DataOperations;
-import io.hadron.server.api.GroupFigures;
 import io.hadron.server.api.RequestFailure;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -154,7 +154,7 @@ record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData 
     /** A share group that took over the id of a consumer group would skip that group's backlog. */
     private void requireFreeId() throws InterruptedException {
         try {
-            if (new GroupFigures(client.door()).isKafkaGroup(request.groupId())) {
+            if (KafkaGroupHost.shows(client.door(), request.groupId())) {
                 throw new GroupIdNotFoundException(
                         request.groupId()
                                 + " is a consumer group; delete it, or use another group id");

@@ -4,7 +4,7 @@ import io.hadron.control.share.Team;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.kafka.topic.GroupConfigs;
-import io.hadron.server.api.KafkaGroupHost;
+import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.kafka.KafkaHost;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ public final class Coordinator implements AutoCloseable {
 
     public Coordinator(KafkaHost host) {
         this.host = host;
-        this.node = host.api().kafkaGroups();
+        this.node = KafkaGroupHost.of(host.api());
     }
 
     public void start() {

@@ -7,6 +7,7 @@ import io.hadron.core.model.LogLoss;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.kafka.topic.Topics;
 import io.hadron.proto.wire.KafkaLag;
+import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.kafka.KafkaHost;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,7 +76,7 @@ final class LostOffsets {
      * Asks the leaders, and changes the offsets. Blocks. Returns whether all leaders have answered.
      */
     boolean rewind() {
-        List<KafkaLag> ends = host.api().kafkaGroups().endsBefore(terms);
+        List<KafkaLag> ends = KafkaGroupHost.of(host.api()).endsBefore(terms);
         for (int i = 0; i < ends.size(); i++) {
             KafkaLag end = ends.get(i);
             if (end.getProblem().isEmpty() && end.getOffset() < offsets.get(i).committedOffset()) {

@@ -1,0 +1,48 @@
+package io.hadron.server.api;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.proto.wire.GetRequest;
+import io.hadron.proto.wire.GetResponse;
+import io.hadron.proto.wire.MetadataRequest;
+import io.hadron.proto.wire.MetadataResponse;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.config.ServerConfig;
+import java.util.function.Supplier;
+
+/** The parts of a node from which a {@link Table} builds its handlers. They check no rights. */
+public record NodeParts(Api api, ServerConfig config, Api.Node node, ServingWatch watch) {
+    public Supplier<MetadataView> metadata() {
+        return api.handlers.metadata;
+    }
+
+    public FreshMetadata fresh() {
+        return api.handlers.fresh;
+    }
+
+    public PartitionLookup lookup() {
+        return api.handlers.read.lookup();
+    }
+
+    public Commands commands() {
+        return new Commands(node.sender());
+    }
+
+    public AuthParts auth() {
+        return api.handlers.auth;
+    }
+
+    public AccessChanges accessChanges() {
+        return api.handlers.accessChanges;
+    }
+
+    /** Answers as {@code METADATA} does for named streams, from the given view. */
+    public MetadataResponse leaders(MetadataView view, MetadataRequest named) {
+        return api.handlers.cluster.metadata(view, named, _ -> false);
+    }
+
+    /** Answers as {@code GET} does, from the given view and without status. */
+    public GetResponse documents(MetadataView view, GetRequest request, Guard guard)
+            throws RequestFailure {
+        return SchemaAnswers.get(view, request, guard);
+    }
+}
