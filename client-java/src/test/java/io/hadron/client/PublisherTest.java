@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
-import io.hadron.client.internal.publish.Burst;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Compression;
 import java.time.Duration;
@@ -289,7 +289,7 @@ class PublisherTest {
                         PublisherOptions.defaults().withBatchDelay(Duration.ofSeconds(20)));
         Publisher other = client.publisher("shop/orders");
         List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
-        Burst.run(
+        ClientTools.burst(
                 publisher,
                 () -> {
                     for (int i = 0; i < 10; i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
@@ -56,7 +56,7 @@ class PullerTest implements ReadMemory {
                 publisher.publish(Event.record(null, value));
             }
         }
-        return Pulling.messages(client.subscription("shop/one").group("billing"), this);
+        return ClientTools.pullMessages(client.subscription("shop/one").group("billing"), this);
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.hadron.client.Outcome;
 import io.hadron.client.Publisher;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.client.internal.admin.SourceCalls;
@@ -63,7 +63,7 @@ class LinkFaultsTest {
             source.restart(1);
             source.publish("older", "d");
             target.awaitCaughtUp("older");
-            SourceCalls calls = LinkCalls.of(source.admin()).asSource();
+            SourceCalls calls = ClientTools.of(source.admin()).linkSource();
             assertThat(calls.streams(List.of("default/older"), true).join().wentBack()).isFalse();
 
             source.restart(1, "node.data=" + backup);

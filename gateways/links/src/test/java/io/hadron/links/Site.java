@@ -6,7 +6,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.operations.Call;
@@ -88,7 +88,7 @@ final class Site extends InProcessCluster implements Call {
     }
 
     List<MirrorRow> status(String stream, Probe probe) {
-        return LinkCalls.of(admin()).status("", List.of(stream), probe);
+        return ClientTools.of(admin()).links().status("", List.of(stream), probe);
     }
 
     /** Waits until all partitions of a mirror match, and returns the first. */

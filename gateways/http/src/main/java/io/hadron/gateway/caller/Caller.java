@@ -3,7 +3,7 @@ package io.hadron.gateway.caller;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.Admin;
-import io.hadron.client.internal.admin.AdminCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.control.share.Team;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ public final class Caller implements AutoCloseable {
 
     /** Returns the client's admin calls, each of which gives up after this time. */
     public Admin admin(Duration timeout) {
-        return ((AdminCalls) client().admin()).within(timeout);
+        return ClientTools.of(client().admin()).within(timeout);
     }
 
     /** Returns the client's one part of a type. Parts close before their client. */

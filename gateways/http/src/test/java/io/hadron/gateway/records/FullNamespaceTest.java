@@ -3,7 +3,7 @@ package io.hadron.gateway.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hadron.client.internal.admin.AdminCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.gateway.TestNode;
 import java.time.Duration;
 import java.util.List;
@@ -72,7 +72,7 @@ class FullNamespaceTest {
 
     @Test
     void aTriggerKeepsTheTimeLimitOfItsCaller() {
-        var admin = ((AdminCalls) node.client().admin()).within(Duration.ofSeconds(2));
+        var admin = ClientTools.of(node.client().admin()).within(Duration.ofSeconds(2));
         assertThatThrownBy(() -> admin.schedules().trigger(lab + "/t"))
                 .hasMessageContaining("2000 ms");
     }

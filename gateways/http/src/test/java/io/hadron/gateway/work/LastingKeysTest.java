@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pipeline.TaskTicket;
 import io.hadron.gateway.TestNode;
 import io.hadron.gateway.records.ReadBuffers;
@@ -152,7 +152,7 @@ class LastingKeysTest {
                         own.trace());
 
         try (var puller =
-                Pulling.tasks(
+                ClientTools.pullTasks(
                         shop.node().client().stage(shop.name("fulfil"), "charge"),
                         new ReadBuffers(new MemoryBudget(64 << 20)))) {
             assertThatThrownBy(

@@ -4,7 +4,7 @@ import static io.hadron.kafka.fixture.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronException;
-import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.client.internal.copy.Copies;
 import io.hadron.client.internal.copy.CopyListener;
@@ -31,7 +31,7 @@ class CopyFailoverTest {
         try (TestCluster cluster = TestCluster.start(3)) {
             cluster.apply(
                     "{kind: Stream, metadata: {name: copy}, spec: {replicas: 3, mirror: {restore: test}}}");
-            Copies copies = ClientRuntime.copies(cluster.hadron());
+            Copies copies = ClientTools.of(cluster.hadron().admin()).copies();
             long id = copies.stream("copy").join().id();
             Importer importer = copies.importer("copy", id, 0);
             Follower follower = new Follower();

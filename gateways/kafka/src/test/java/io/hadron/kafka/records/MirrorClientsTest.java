@@ -18,8 +18,7 @@ import io.hadron.client.Receipt;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
-import io.hadron.client.internal.ClientRuntime;
-import io.hadron.client.internal.admin.PromoteCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.client.internal.copy.Copies;
 import io.hadron.client.internal.copy.CopyListener;
@@ -66,7 +65,7 @@ class MirrorClientsTest {
 
     private final TestCluster cluster = TestCluster.single();
     private final HadronClient client = cluster.hadron();
-    private final Copies copies = ClientRuntime.copies(client);
+    private final Copies copies = ClientTools.of(client.admin()).copies();
 
     private long idOf(RawTopic topic) {
         return copies.stream(topic.name()).join().id();
@@ -77,7 +76,7 @@ class MirrorClientsTest {
     }
 
     private void promote(RawTopic mirror) {
-        PromoteCalls.of(client.admin()).promote(List.of(idOf(mirror)));
+        ClientTools.of(client.admin()).promotions().promote(List.of(idOf(mirror)));
     }
 
     private PartitionOffsets offsets(RawTopic topic, StartAt start) {

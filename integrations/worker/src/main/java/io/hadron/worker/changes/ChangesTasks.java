@@ -4,7 +4,7 @@ import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
-import io.hadron.client.internal.admin.AdminCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.PartitionHistory;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.work.CatchUp;
@@ -97,7 +97,7 @@ public final class ChangesTasks implements TaskHandler {
     }
 
     private List<PartitionHistory> histories(StartAt start) {
-        return ((AdminCalls) scope.client().admin()).histories(input, start);
+        return ClientTools.of(scope.client().admin()).histories(input, start);
     }
 
     private long inputId() {

@@ -4,7 +4,7 @@ import io.hadron.client.Message;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.SubscriptionBuilder;
 import io.hadron.client.Transaction;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
@@ -39,7 +39,7 @@ final class PulledInput implements AutoCloseable {
             boolean runs,
             BiConsumer<String, Throwable> errors) {
         this.runs = runs;
-        this.puller = Pulling.messages(group, new Arriving());
+        this.puller = ClientTools.pullMessages(group, new Arriving());
         this.roomBytes = bytes;
         this.errors = errors;
     }

@@ -4,7 +4,7 @@ import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
 import io.hadron.client.SubscriptionBuilder;
-import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.model.Owned;
 import io.hadron.plugin.Fatal;
 import io.hadron.worker.context.Scope;
@@ -56,7 +56,7 @@ final class Session implements AutoCloseable {
                         .member(scope.worker())
                         .onError(this::unsettled);
         if (runs) {
-            Pulling.takeRuns(member);
+            ClientTools.takeRuns(member);
         }
         if (group == Owned.INPUT && backlog.window().pulls()) {
             PulledInput input =
@@ -64,7 +64,7 @@ final class Session implements AutoCloseable {
             closers.add(input::close);
             feed(input::next);
         } else {
-            Consumer consumer = Pulling.mixed(member.maxInFlight(credit));
+            Consumer consumer = ClientTools.openMixed(member.maxInFlight(credit));
             closers.add(consumer::close);
             feed(() -> admit(consumer.pollBatch(credit, LONG_POLL), group == Owned.TASKS));
         }

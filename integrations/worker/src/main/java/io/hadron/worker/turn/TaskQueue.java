@@ -2,7 +2,7 @@ package io.hadron.worker.turn;
 
 import io.hadron.client.Consumer;
 import io.hadron.client.ErrorListener;
-import io.hadron.client.internal.admin.AdminCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.publish.RecordCheck;
 import io.hadron.core.model.Owned;
 import io.hadron.worker.context.Scope;
@@ -23,7 +23,7 @@ record TaskQueue(Scope scope, String tasks, Duration timeout, Optional<RecordChe
     }
 
     static RecordCheck checkOf(Scope scope, String stream) {
-        return new RecordCheck(((AdminCalls) scope.client().admin()).lane(), stream);
+        return ClientTools.of(scope.client().admin()).recordCheck(stream);
     }
 
     /** Larger credit would fill one worker before the next gets a task. */

@@ -2,7 +2,7 @@ package io.hadron.operations.backup.restore;
 
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.client.internal.admin.DiskCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.operations.Figures;
@@ -49,7 +49,7 @@ final class Capacity {
                         .filter(node -> node.state().equals("up") && node.mode().equals("active"))
                         .map(ClusterStatus.Node::id)
                         .toList();
-        checkSpace(loads, targets, DiskCalls.room(admin, targets), warn);
+        checkSpace(loads, targets, ClientTools.of(admin).diskRoom(targets), warn);
     }
 
     /**

@@ -3,7 +3,7 @@ package io.hadron.operations.backup.restore;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.internal.progress.ProgressCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
@@ -81,7 +81,7 @@ final class Readers {
         }
         return rows.isEmpty()
                 ? List.of()
-                : ProgressCalls.of(call.admin()).install(mirror.name(), rows);
+                : ClientTools.of(call.admin()).progress().install(mirror.name(), rows);
     }
 
     /** Returns null for an object that this restore leaves out. */

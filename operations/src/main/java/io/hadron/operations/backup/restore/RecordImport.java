@@ -1,7 +1,7 @@
 package io.hadron.operations.backup.restore;
 
 import io.hadron.client.HadronClient;
-import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.copy.Importer;
 import io.hadron.client.internal.copy.SourceStream;
 import io.hadron.core.model.Dedupe;
@@ -68,7 +68,7 @@ final class RecordImport {
 
     RecordImport(HadronClient client, List<Mirror> mirrors, LongConsumer done) {
         this.done = done;
-        var copies = ClientRuntime.copies(client);
+        var copies = ClientTools.of(client.admin()).copies();
         for (Mirror mirror : mirrors) {
             // The client may remember a deleted stream of this name.
             await(new Sent(copies.stream(mirror.name()).thenApply(SourceStream::id), 0, _ -> {}));

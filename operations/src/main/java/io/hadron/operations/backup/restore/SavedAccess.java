@@ -1,5 +1,6 @@
 package io.hadron.operations.backup.restore;
 
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.CredentialCopies;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
@@ -62,7 +63,8 @@ final class SavedAccess {
                 .flatMap(saved ->
                         IntStream.range(0, (int) saved.chunks())
                                 .mapToObj(index -> pages.read(saved, index)))
-                .flatMap(page -> new CredentialCopies(call.admin()).installs(page).stream());
+                .flatMap(
+                        page -> ClientTools.of(call.admin()).credentials().installs(page).stream());
     }
 
     void install(Call call, AttachmentReader pages, Consumer<String> warn) {

@@ -2,6 +2,7 @@ package io.hadron.operations.backup.restore;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.StateTransfers;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
@@ -130,7 +131,7 @@ final class SavedPipelines {
     }
 
     private void send(Call call, AttachmentReader pages, Attachment state, LongConsumer done) {
-        StateTransfers cluster = StateTransfers.of(call.admin());
+        StateTransfers cluster = ClientTools.of(call.admin()).pipelineStates();
         var target =
                 new StateTransfers.Target(
                         input(state),

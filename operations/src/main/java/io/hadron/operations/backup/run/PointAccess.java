@@ -1,5 +1,6 @@
 package io.hadron.operations.backup.run;
 
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.CredentialCopies;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Call;
@@ -20,12 +21,12 @@ final class PointAccess {
                     "--with-access needs feature level " + FeatureLevel.SURVIVAL,
                     "upgrade all nodes and run hadron cluster upgrade, or leave the flag out");
         }
-        new CredentialCopies(source.call().admin()).checkRight();
+        ClientTools.of(source.call().admin()).credentials().checkRight();
     }
 
     /** Call it after the cut, so that the point has no token that was revoked before its time. */
     static Attachment save(Call call, PointWriter writer) {
-        CredentialCopies source = new CredentialCopies(call.admin());
+        CredentialCopies source = ClientTools.of(call.admin()).credentials();
         AttachmentWriter pages =
                 writer.attach(new Attachment.Subject(Attachment.Kind.ACCESS, null, ""));
         int users = source.export(true, pages::add);

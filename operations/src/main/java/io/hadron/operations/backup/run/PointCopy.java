@@ -1,6 +1,6 @@
 package io.hadron.operations.backup.run;
 
-import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
 import io.hadron.client.internal.copy.Copies;
@@ -44,7 +44,7 @@ final class PointCopy {
             boolean full,
             StatusLines status) {
         this.call = call;
-        this.source = ClientRuntime.copies(call.client());
+        this.source = ClientTools.of(call.client().admin()).copies();
         this.writer = writer;
         this.full = full;
         this.status = status;

@@ -1,6 +1,7 @@
 package io.hadron.operations.backup.run;
 
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
 import io.hadron.client.internal.progress.ProgressCalls;
@@ -47,7 +48,7 @@ final class PointProgress {
         for (ChosenStream stream : survey.streams()) {
             namespaces.put(stream.id(), stream.name().substring(0, stream.name().indexOf('/')));
         }
-        ProgressCalls calls = ProgressCalls.of(call.admin());
+        ProgressCalls calls = ClientTools.of(call.admin()).progress();
         List<String> streams = survey.streams().stream().map(ChosenStream::name).toList();
         this.prepared = calls.prepare(streams, Coverage.formatAt(survey.featureLevel()) == 1);
         this.standIns = states.forbidden().isEmpty() ? null : calls.prepare(streams, true);

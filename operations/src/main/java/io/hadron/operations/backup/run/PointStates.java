@@ -3,6 +3,7 @@ package io.hadron.operations.backup.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
 import io.hadron.client.internal.progress.StateAnswer;
@@ -72,7 +73,7 @@ final class PointStates implements AutoCloseable {
     private boolean holding;
 
     PointStates(Call call, PointWriter writer, StatusLines status) {
-        this.source = StateTransfers.of(call.admin());
+        this.source = ClientTools.of(call.admin()).pipelineStates();
         this.writer = writer;
         this.status = status;
     }

@@ -1,6 +1,7 @@
 package io.hadron.operations.backup.run;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.BackupCalls;
 import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
@@ -28,7 +29,7 @@ record SourceCluster(Call call, BackupCalls calls, String id, StreamChoice choic
 
     static SourceCluster of(
             Call call, List<String> selection, Supplier<List<String>> selectedBefore) {
-        BackupCalls calls = BackupCalls.of(call.admin());
+        BackupCalls calls = ClientTools.of(call.admin()).backups();
         try {
             StreamChoice choice = new StreamChoice(calls, selection, selectedBefore);
             BackupSurvey first = firstSurvey(calls, choice);

@@ -12,7 +12,7 @@ import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.Transaction;
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.BackupCalls;
 import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.core.backup.PartitionEnd;
@@ -153,7 +153,12 @@ class BackupRunTest {
         long laterTerm = survey.leader(copy.group()).term() + 1;
         try (PointWriter writer = new PointWriter(rig.store, survey.cluster(), 1, null)) {
             CopyRound round =
-                    new CopyRound(rig, ClientRuntime.copies(rig.client), survey, writer, _ -> {});
+                    new CopyRound(
+                            rig,
+                            ClientTools.of(rig.client.admin()).copies(),
+                            survey,
+                            writer,
+                            _ -> {});
             round.add(
                     copy,
                     new PartitionEnd(laterTerm, 0, end, OffsetRanges.empty(), 0, Marks.NONE),
@@ -238,7 +243,7 @@ class BackupRunTest {
     void aCommitWaitsUntilAForgottenHoldExpires() {
         BackupRig rig = new BackupRig(node.client, "held", "");
         Transaction waiting = open(rig, "a");
-        BackupCalls calls = BackupCalls.of(rig.admin());
+        BackupCalls calls = ClientTools.of(rig.admin()).backups();
         BackupSurvey survey = calls.survey(rig.plan.streams(), false);
         AtomicLong holder = new AtomicLong();
         await().atMost(rig.timeout())

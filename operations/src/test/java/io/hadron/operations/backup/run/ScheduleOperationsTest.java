@@ -11,7 +11,7 @@ import io.hadron.client.Message;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.ScheduleAdmin;
-import io.hadron.client.internal.admin.PromoteCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.finding.Findings;
@@ -151,7 +151,8 @@ class ScheduleOperationsTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> findings(rig).equals(List.of("stuck-schedule")));
 
-            PromoteCalls.of(rig.admin())
+            ClientTools.of(rig.admin())
+                    .promotions()
                     .promote(List.of(rig.admin().describe(rig.ref()).object().id()));
             HADRON.advance(Duration.ofSeconds(1));
             await().atMost(Duration.ofMinutes(1))

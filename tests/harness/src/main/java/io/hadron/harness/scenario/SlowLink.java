@@ -1,5 +1,6 @@
 package io.hadron.harness.scenario;
 
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.fixtures.proxy.LinkKind;
@@ -78,7 +79,8 @@ final class SlowLink {
 
     /** Returns the partitions of a mirror, in order. */
     List<MirrorRow> status(String stream) {
-        return LinkCalls.of(mirror.client().admin())
+        return ClientTools.of(mirror.client().admin())
+                .links()
                 .status(NAME, List.of(stream), LinkCalls.Probe.LAST_SEEN)
                 .stream()
                 .sorted(Comparator.comparingInt(MirrorRow::partition))

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
@@ -120,7 +120,7 @@ enum Entrance {
                 "Link",
                 name,
                 "url: 'hadron+tls://" + at.node.address() + "', credentials: " + name);
-        LinkCalls.of(at.mirror.client().admin()).source(name, List.of());
+        ClientTools.of(at.mirror.client().admin()).links().source(name, List.of());
         return ADMITTED;
     }
 

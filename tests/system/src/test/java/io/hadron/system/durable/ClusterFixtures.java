@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.cli.CliRun;
 import io.hadron.client.HadronClient;
 import io.hadron.client.StartAt;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.core.survival.Fate;
@@ -112,7 +112,8 @@ final class ClusterFixtures {
     }
 
     private static MirrorRow row(User user) {
-        return LinkCalls.of(user.admin())
+        return ClientTools.of(user.admin())
+                .links()
                 .status("", List.of(user.own("$-copy")), Probe.LAST_SEEN)
                 .getFirst();
     }

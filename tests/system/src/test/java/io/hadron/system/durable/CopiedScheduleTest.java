@@ -3,7 +3,7 @@ package io.hadron.system.durable;
 import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.survival.Hazard;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchView;
@@ -28,7 +28,8 @@ class CopiedScheduleTest {
             user.apply("Stream", "$", "mirror: {restore: old}");
             long stream = user.admin().get("Stream", "default", user.name).getFirst().id();
             Instant now = Instant.now();
-            ClientRuntime.copies(user.client())
+            ClientTools.of(user.client().admin())
+                    .copies()
                     .importer(user.name, stream, 0)
                     .append(
                             List.of(

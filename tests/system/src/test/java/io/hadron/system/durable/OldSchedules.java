@@ -1,7 +1,6 @@
 package io.hadron.system.durable;
 
-import io.hadron.client.internal.admin.PromoteCalls;
-import io.hadron.client.internal.progress.ProgressCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.proto.wire.ProgressDetails;
 import io.hadron.proto.wire.SchedulePeriod;
@@ -39,13 +38,15 @@ final class OldSchedules {
                         .setSinceMs(now.minusDays(1).toInstant().toEpochMilli())
                         .build();
         user.apply("Stream", "$", "mirror: {restore: old}");
-        ProgressCalls.of(user.admin())
+        ClientTools.of(user.admin())
+                .progress()
                 .install(
                         user.name,
                         List.of(
                                 schedule(user, running, times),
                                 schedule(user, paused, times, pause)));
-        PromoteCalls.of(user.admin())
+        ClientTools.of(user.admin())
+                .promotions()
                 .promote(List.of(user.admin().get("Stream", "default", user.name).getFirst().id()));
     }
 
