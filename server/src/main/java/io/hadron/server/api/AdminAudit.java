@@ -11,7 +11,7 @@ import io.hadron.proto.wire.GroupSeekRequest;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.TaskReportKind;
 import io.hadron.proto.wire.TrimRequest;
-import io.hadron.server.audit.AuditEvent;
+import io.hadron.server.audit.Orders;
 import java.util.Locale;
 
 /** The arguments of {@link AdminOperations}, in the words of the audit trail. */
@@ -26,7 +26,11 @@ final class AdminAudit {
         return partition(trim.getGroup(), view)
                 + ", before "
                 + trim.getBefore()
-                + (holdsDeadLetters(trim.getGroup(), view) ? AuditEvent.DEAD_LETTERS : "");
+                + (holdsDeadLetters(trim.getGroup(), view) ? ", dead letters" : "");
+    }
+
+    static String purge(TrimRequest trim, MetadataView view) {
+        return holdsDeadLetters(trim.getGroup(), view) ? Orders.PURGE : "";
     }
 
     static String cancellation(DelayedRequest one, MetadataView view) {

@@ -40,6 +40,7 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.audit.Orders;
 
 /** The operations of operators on objects, groups, transactions and pipelines. */
 public final class AdminOperations {
@@ -145,6 +146,7 @@ public final class AdminOperations {
             TABLE.row("TRIM", TrimRequest.parser())
                     .needs(request -> Needs.partition(Right.MANAGE, request.getGroup()))
                     .detail(AdminAudit::trim)
+                    .order(AdminAudit::purge)
                     .blocking((node, call) -> call.shown().of(node.groups.trim(call.request())));
 
     // ------------------------------------------------------------------ consumer groups
@@ -251,6 +253,7 @@ public final class AdminOperations {
             TABLE.row("PIPELINE_ORDER", PipelineOrderRequest.parser())
                     .needs(AdminOperations::ordering)
                     .detail(AdminAudit::order)
+                    .order((asked, _) -> Orders.of(asked.getOrder()))
                     .atOnce((node, call) -> node.instances.order(call));
 
     private AdminOperations() {}

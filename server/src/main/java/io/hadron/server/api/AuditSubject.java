@@ -20,8 +20,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The objects and arguments of a request, in the words of the audit trail. Fields are picked one by
  * one, since a request may hold a secret.
+ *
+ * @param order the command behind the request; empty if the operation's name tells it
  */
-public record AuditSubject(List<String> objects, String detail) {
+public record AuditSubject(List<String> objects, String detail, String order) {
+    public AuditSubject(List<String> objects, String detail) {
+        this(objects, detail, "");
+    }
+
+    AuditSubject withOrder(String command) {
+        return new AuditSubject(objects, detail, command);
+    }
+
     /** Words a subject only when it is recorded: most requests leave no record. */
     @FunctionalInterface
     interface Source {

@@ -21,6 +21,7 @@ import io.hadron.proto.wire.UpgradeRequest;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditSink;
+import io.hadron.server.audit.Orders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +166,8 @@ final class DoorAudit {
             Caller caller, String method, AuditSubject subject, @Nullable Failure failure) {
         sink.record(
                 AuditEvent.change(caller, method, subject.objects(), failure)
-                        .withDetail(subject.detail()));
+                        .withDetail(subject.detail())
+                        .withOrder(subject.order()));
     }
 
     private void applied(
@@ -196,9 +198,13 @@ final class DoorAudit {
             byAction.forEach((action, names) ->
                     names.stream()
                             .gather(Gatherers.windowFixed(AuditEvent.MAX_OBJECTS))
-                            .forEach(part ->
-                                    changed(caller, method, new AuditSubject(part, action), null)));
+                            .forEach(part -> summed(caller, method, action, part)));
         }
+    }
+
+    private void summed(Caller caller, String method, String action, List<String> objects) {
+        String order = Orders.applied(objects.getFirst(), action, List.of());
+        changed(caller, method, new AuditSubject(objects, action, order), null);
     }
 
     private static boolean concernsSecurity(Change change) {
@@ -214,10 +220,11 @@ final class DoorAudit {
      */
     private void detailed(Caller caller, String method, Change change) {
         String text = fields(change);
+        String order = Orders.applied(name(change), change.getAction(), change.getFieldsList());
         int step = concernsSecurity(change) ? AuditEvent.MAX_DETAIL : text.length();
         for (int from = 0; from < text.length(); from += step) {
             String part = text.substring(from, Math.min(text.length(), from + step));
-            changed(caller, method, new AuditSubject(List.of(name(change)), part), null);
+            changed(caller, method, new AuditSubject(List.of(name(change)), part, order), null);
         }
     }
 

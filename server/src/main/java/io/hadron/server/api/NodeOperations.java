@@ -25,6 +25,7 @@ import io.hadron.proto.wire.UpgradeResponse;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.audit.Orders;
 import io.hadron.server.config.ServerConfig;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -62,6 +63,7 @@ public final class NodeOperations {
             TABLE.row("NODE_MODE", NodeModeRequest.parser())
                     .needs(CLUSTER_OPERATE)
                     .subject((asked, _) -> node(asked.getNode(), asked.getMode()))
+                    .order((asked, _) -> Orders.ofNodeMode(asked.getMode()))
                     .blocking((node, call) -> node.nodes.mode(call.request()));
 
     public static final Unary<MaintenanceRequest, MaintenanceResponse> MAINTENANCE =

@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the facts of one operation. The handler comes last, and adds the row to its table. An
@@ -28,8 +29,9 @@ public final class TableRow<H, Q extends MessageLite, R> {
     private final Function<R, Needs> needs;
     private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
     private Audited audited = Audited.CHANGE;
-    private BiFunction<R, Needs, AuditSubject.Source> subject =
-            (_, needed) -> AuditSubject.namedBy(needed);
+    private @Nullable BiFunction<R, MetadataView, AuditSubject> subject;
+    private BiFunction<R, MetadataView, String> detail = (_, _) -> "";
+    private BiFunction<R, MetadataView, String> order = (_, _) -> "";
 
     @FunctionalInterface
     public interface Answer<H, R, A> {
@@ -62,18 +64,19 @@ public final class TableRow<H, Q extends MessageLite, R> {
 
     /** Gives the audit trail these objects and arguments, instead of the objects of the needs. */
     public TableRow<H, Q, R> subject(BiFunction<R, MetadataView, AuditSubject> words) {
-        subject = (request, _) -> view -> words.apply(request, view);
+        subject = words;
         return this;
     }
 
     /** Gives the audit trail these arguments, beside the objects of the needs. */
     public TableRow<H, Q, R> detail(BiFunction<R, MetadataView, String> words) {
-        subject =
-                (request, needed) ->
-                        view ->
-                                new AuditSubject(
-                                        AuditSubject.objectsOf(needed, view),
-                                        words.apply(request, view));
+        detail = words;
+        return this;
+    }
+
+    /** Names the command behind a request, for an operation that serves several commands. */
+    public TableRow<H, Q, R> order(BiFunction<R, MetadataView, String> words) {
+        order = words;
         return this;
     }
 
@@ -151,6 +154,18 @@ public final class TableRow<H, Q extends MessageLite, R> {
     }
 
     private Operation.Check<Q, R> check() {
-        return new Operation.Check<>(heading.reader(), needs, subject);
+        return new Operation.Check<>(
+                heading.reader(),
+                needs,
+                (request, needed) -> view -> subjectOf(request, needed, view));
+    }
+
+    private AuditSubject subjectOf(R request, Needs needed, MetadataView view) {
+        AuditSubject named =
+                subject != null
+                        ? subject.apply(request, view)
+                        : new AuditSubject(
+                                AuditSubject.objectsOf(needed, view), detail.apply(request, view));
+        return named.withOrder(order.apply(request, view));
     }
 }

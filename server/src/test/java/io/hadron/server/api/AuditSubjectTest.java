@@ -38,6 +38,21 @@ class AuditSubjectTest {
                 .endsWith(", offset 7");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "NODE_MODE, mode: \"draining\", node drain",
+        "PIPELINE_ORDER, order: ORDER_REDRIVE, dlq redrive",
+        "TRIM, group: $dead, dlq purge",
+        "TRIM, group: $orders, ''"
+    })
+    void aRowThatServesSeveralCommandsNamesOne(String name, String request, String order)
+            throws Exception {
+        String text = request.replace("$dead", "" + Shop.partition("dead", 0));
+
+        assertThat(NeedsTest.read(NeedsTest.operation(name), text).subject().order())
+                .isEqualTo(order);
+    }
+
     @Test
     void aResolutionNamesItsTaskAndVerdictButNoContents() {
         var request =
