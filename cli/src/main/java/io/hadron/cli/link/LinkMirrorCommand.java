@@ -6,6 +6,7 @@ import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Report;
+import io.hadron.operations.link.MirrorResult;
 import io.hadron.operations.link.Mirroring;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,8 @@ final class LinkMirrorCommand extends CliCommand {
         }
         return ChangePrinter.print(
                 session,
-                Mirroring.apply(session, order, dryRun, losses -> confirm(session, losses)));
+                Mirroring.apply(session, order, dryRun, losses -> confirm(session, losses)),
+                MirrorResult::plan);
     }
 
     private void confirm(Session session, List<String> losses) {

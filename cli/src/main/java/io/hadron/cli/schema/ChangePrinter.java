@@ -1,11 +1,13 @@
 package io.hadron.cli.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Output;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Report;
+import io.hadron.operations.schema.ChangeReport;
+import io.hadron.operations.schema.ChangeRow;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 
 /** Prints changes as a diff for people or as JSON. */
 public final class ChangePrinter {
@@ -17,25 +19,31 @@ public final class ChangePrinter {
     }
 
     /** Prints the changes, and then their problems. Returns the exit code. */
-    public static int print(Session session, Report<ObjectNode> report) {
+    public static int print(Session session, Report<ChangeReport> report) {
+        return print(session, report, Function.identity());
+    }
+
+    /** Prints an answer that contains changes. */
+    public static <T> int print(
+            Session session, Report<T> report, Function<T, ChangeReport> changes) {
         Output output = session.output();
-        output.object(report.json(), new ChangePrinter(output)::diff);
+        output.object(report.json(), changes.andThen(new ChangePrinter(output)::diff));
         output.flush();
         return session.finish(report);
     }
 
-    private String diff(JsonNode result) {
+    private String diff(ChangeReport result) {
         StringBuilder out = new StringBuilder();
-        for (JsonNode change : result.path("changes")) {
-            if (!change.path("action").asText().equals("none") || change.has("warnings")) {
+        for (ChangeRow change : result.changes()) {
+            if (!change.action().equals("none") || change.warnings() != null) {
                 append(out, change);
             }
         }
         return out.append(summary(result)).append('\n').toString();
     }
 
-    private void append(StringBuilder out, JsonNode change) {
-        String action = change.path("action").asText();
+    private void append(StringBuilder out, ChangeRow change) {
+        String action = change.action();
         out.append(
                 colored(
                         action,
@@ -43,22 +51,22 @@ public final class ChangePrinter {
                                 + " "
                                 + (action.equals("none") ? "unchanged" : action)
                                 + "  "
-                                + change.path("object").asText()));
-        if (change.path("losesData").asBoolean()) {
-            out.append("   ").append(output.red("LOSES DATA: " + change.path("loss").asText()));
+                                + change.object()));
+        if (change.losesData()) {
+            out.append("   ").append(output.red("LOSES DATA: " + change.loss()));
         }
         out.append('\n');
-        for (JsonNode field : change.path("fields")) {
-            String from = field.path("from").asText();
-            String to = field.path("to").asText();
-            out.append("      ").append(field.path("field").asText()).append(": ");
+        for (ChangeRow.Field field : change.fields()) {
+            String from = field.from();
+            String to = field.to();
+            out.append("      ").append(field.field()).append(": ");
             if (!from.isEmpty()) {
                 out.append(from).append(to.isEmpty() ? "" : " -> ");
             }
             out.append(to.isEmpty() ? " (removed)" : to).append('\n');
         }
-        for (JsonNode warning : change.path("warnings")) {
-            out.append("      ").append(output.yellow("WARNING: " + warning.asText())).append('\n');
+        for (String warning : Objects.requireNonNullElse(change.warnings(), List.<String>of())) {
+            out.append("      ").append(output.yellow("WARNING: " + warning)).append('\n');
         }
     }
 
@@ -80,16 +88,13 @@ public final class ChangePrinter {
         };
     }
 
-    private static String summary(JsonNode result) {
-        boolean applied = result.path("applied").asBoolean();
-        JsonNode counts = result.path("summary");
-        StringBuilder out = new StringBuilder(applied ? "Applied: " : "Plan: ");
-        for (String action : List.of("create", "change", "replace", "delete")) {
-            out.append(counts.path(action).asLong())
-                    .append(' ')
-                    .append(applied ? action + "d" : "to " + action)
-                    .append(", ");
-        }
-        return out.append(counts.path("none").asLong()).append(" unchanged.").toString();
+    private static String summary(ChangeReport result) {
+        ChangeReport.Summary counts = result.summary();
+        String form =
+                result.applied()
+                        ? "Applied: %s created, %s changed, %s replaced, %s deleted, %s unchanged."
+                        : "Plan: %s to create, %s to change, %s to replace, %s to delete, %s unchanged.";
+        return form.formatted(
+                counts.create(), counts.change(), counts.replace(), counts.delete(), counts.none());
     }
 }

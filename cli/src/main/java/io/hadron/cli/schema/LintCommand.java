@@ -1,11 +1,11 @@
 package io.hadron.cli.schema;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.schema.Lint;
+import io.hadron.operations.schema.LintResult;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -32,12 +32,12 @@ public final class LintCommand extends CliCommand {
         if (all.isEmpty()) {
             throw OperationFailure.usage("no file is named", "hadron lint -f FILE");
         }
-        Report<ObjectNode> report =
+        Report<LintResult> report =
                 Lint.check(SourceFiles.read(session.env(), all), session.options().namespace());
         session.output()
                 .object(
                         report.json(),
-                        node -> node.path("documents").asInt() + " documents are well formed.\n");
+                        result -> result.documents() + " documents are well formed.\n");
         session.output().flush();
         return session.finish(report);
     }

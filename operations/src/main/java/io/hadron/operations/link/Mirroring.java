@@ -1,6 +1,5 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
@@ -13,6 +12,7 @@ import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.schema.ChangeOperations;
+import io.hadron.operations.schema.ChangeReport;
 import io.hadron.operations.schema.ObjectOperations;
 import java.util.List;
 import java.util.function.Consumer;
@@ -83,7 +83,7 @@ public final class Mirroring {
      *
      * @param confirm gets the losses, if there are any, and throws to prevent them
      */
-    public static Report<ObjectNode> apply(
+    public static Report<MirrorResult> apply(
             Call call, Order order, boolean dryRun, Consumer<List<String>> confirm) {
         Report<String> yaml = documents(call, order);
         ChangeSet changes = ChangeSet.of("link mirror", yaml.json()).withTakeOver(order.takeOver());
@@ -104,12 +104,13 @@ public final class Mirroring {
                     losing.stream().map(change -> change.object() + ": " + change.loss()).toList());
         }
         changes = changes.withAllowDataLoss(losers);
-        Report<ObjectNode> report =
+        Report<ChangeReport> report =
                 dryRun
                         ? ChangeOperations.plan(call, changes)
                         : ChangeOperations.apply(call, changes);
-        yaml.notes().forEach(report.json().putArray("warnings")::add);
-        return report.withNoteIf(!yaml.notes().isEmpty(), String.join("\n", yaml.notes()));
+        MirrorResult result = new MirrorResult(report.json(), yaml.notes());
+        return new Report<>(result, report.notes(), report.shortfall(), report.failure())
+                .withNoteIf(!yaml.notes().isEmpty(), String.join("\n", yaml.notes()));
     }
 
     static void requireLink(Call call, String link) {

@@ -1,6 +1,5 @@
 package io.hadron.operations.schema;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Problem;
 import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ChangeSet;
@@ -23,18 +22,18 @@ public final class ChangeOperations {
      * Returns the changes that {@link #apply} would make. With problems, the report fails as apply
      * would.
      */
-    public static Report<ObjectNode> plan(Call call, ChangeSet changes) {
+    public static Report<ChangeReport> plan(Call call, ChangeSet changes) {
         GroupStarts.check(call, changes);
         return planned(call.admin().plan(changes));
     }
 
-    public static Report<ObjectNode> apply(Call call, ChangeSet changes) {
+    public static Report<ChangeReport> apply(Call call, ChangeSet changes) {
         GroupStarts.check(call, changes);
-        return Report.of(ChangeJson.of(call.admin().apply(changes)));
+        return Report.of(ChangeReport.of(call.admin().apply(changes)));
     }
 
     /** Deletes all the objects, or none. */
-    public static Report<ObjectNode> delete(
+    public static Report<ChangeReport> delete(
             Call call,
             List<ObjectRef> refs,
             boolean allowDataLoss,
@@ -54,11 +53,11 @@ public final class ChangeOperations {
                 present.isEmpty()
                         ? new ChangeResult(List.of(), List.of(), true, 0)
                         : call.admin().delete(present, allowDataLoss, takeOver);
-        return Report.of(ChangeJson.of(result));
+        return Report.of(ChangeReport.of(result));
     }
 
     /** Creates a stream. An existing stream is never changed. */
-    public static Report<ObjectNode> createStream(Call call, NewStream stream, boolean dryRun) {
+    public static Report<ChangeReport> createStream(Call call, NewStream stream, boolean dryRun) {
         ObjectRef ref = stream.ref();
         ChangeSet changes = ChangeSet.of("stream create", stream.document());
         ChangeResult plan = call.admin().plan(changes);
@@ -72,15 +71,15 @@ public final class ChangeOperations {
                     ref + " exists with other settings",
                     "hadron get " + ref + " -o yaml > FILE, edit the file, then hadron apply FILE");
         }
-        return dryRun ? planned(plan) : Report.of(ChangeJson.of(call.admin().apply(changes)));
+        return dryRun ? planned(plan) : Report.of(ChangeReport.of(call.admin().apply(changes)));
     }
 
-    private static Report<ObjectNode> planned(ChangeResult plan) {
+    private static Report<ChangeReport> planned(ChangeResult plan) {
         List<Problem> problems = plan.problems();
         if (problems.isEmpty()) {
-            return Report.of(ChangeJson.of(plan));
+            return Report.of(ChangeReport.of(plan));
         }
-        return Report.of(ChangeJson.of(plan), problems.stream().map(Problems::line).toList())
+        return Report.of(ChangeReport.of(plan), problems.stream().map(Problems::line).toList())
                 .withFailure(
                         new OperationFailure(
                                 FailureKind.of(problems),

@@ -1,15 +1,12 @@
 package io.hadron.operations.schema;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Problem;
 import io.hadron.client.admin.SourceFile;
-import io.hadron.core.cluster.planner.Warning;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlResult;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.ProblemRow;
 import io.hadron.operations.Problems;
 import io.hadron.operations.Report;
 import java.util.ArrayList;
@@ -22,7 +19,7 @@ public final class Lint {
     private Lint() {}
 
     /** Returns all problems and warnings of the files; a namespace of null = the default one. */
-    public static Report<ObjectNode> check(List<SourceFile> files, @Nullable String namespace) {
+    public static Report<LintResult> check(List<SourceFile> files, @Nullable String namespace) {
         DdlResult result =
                 DdlParser.parse(
                         files.stream()
@@ -30,20 +27,17 @@ public final class Lint {
                                 .toList(),
                         namespace == null ? NamespaceName.DEFAULT : new NamespaceName(namespace));
         List<Problem> problems = result.lint().stream().map(Lint::problem).toList();
-        ObjectNode node = Json.object().put("documents", result.documents().size());
-        node.set("problems", Problems.json(problems));
+        List<String> warnings =
+                result.warnings().stream().map(one -> one.object() + ": " + one.text()).toList();
+        LintResult found =
+                new LintResult(result.documents().size(), ProblemRow.all(problems), warnings);
         List<String> notes = new ArrayList<>();
-        ArrayNode warnings = node.putArray("warnings");
-        for (Warning warning : result.warnings()) {
-            String text = warning.object() + ": " + warning.text();
-            warnings.add(text);
-            notes.add("warning: " + text);
-        }
+        warnings.forEach(warning -> notes.add("warning: " + warning));
         if (problems.isEmpty()) {
-            return Report.of(node, notes);
+            return Report.of(found, notes);
         }
         problems.forEach(problem -> notes.add(Problems.line(problem)));
-        return Report.of(node, notes)
+        return Report.of(found, notes)
                 .withFailure(
                         OperationFailure.failed(
                                 Problems.count(problems),

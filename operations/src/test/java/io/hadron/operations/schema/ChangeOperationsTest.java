@@ -25,7 +25,7 @@ class ChangeOperationsTest {
         String documents =
                 ObjectOperations.documents(ObjectOperations.list(call, "Stream", "default"));
         var plan = ChangeOperations.plan(call, ChangeSet.of("all", documents));
-        assertThat(plan.json().at("/summary/none").asInt()).isEqualTo(2);
+        assertThat(plan.json().summary().none()).isEqualTo(2);
         assertThat(plan.shortfall()).isNull();
     }
 
@@ -36,7 +36,7 @@ class ChangeOperationsTest {
                         call,
                         ChangeSet.of(
                                 "g", "kind: Group\nmetadata: {name: g}\nspec: {stream: gone}"));
-        assertThat(plan.json().path("problems")).hasSize(1);
+        assertThat(plan.json().problems()).hasSize(1);
         assertThat(plan.failure()).hasMessage("1 problem: apply would refuse this");
     }
 
@@ -55,11 +55,7 @@ class ChangeOperationsTest {
         List<ObjectRef> refs = NAMES.list(List.of("group", "billing", "other"));
         assertThatThrownBy(() -> ChangeOperations.delete(call, refs, true, false, false))
                 .hasMessageEndingWith("nothing was deleted");
-        assertThat(
-                        ChangeOperations.delete(call, refs, true, false, true)
-                                .json()
-                                .at("/summary/delete")
-                                .asInt())
+        assertThat(ChangeOperations.delete(call, refs, true, false, true).json().summary().delete())
                 .isEqualTo(1);
     }
 }

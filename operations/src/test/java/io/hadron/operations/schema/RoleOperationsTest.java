@@ -61,7 +61,7 @@ class RoleOperationsTest {
     void listedRolesCanBeAppliedAndABranchTakesNoBuiltInRole() {
         String all = ObjectOperations.documents(ObjectOperations.list(CALL, "Role", ""));
         var applied = ChangeOperations.apply(CALL, ChangeSet.of("all", all).withBranch("main", 1));
-        assertThat(applied.json().at("/summary/none").asInt()).isEqualTo(4);
+        assertThat(applied.json().summary().none()).isEqualTo(4);
         var admin = ObjectOperations.describe(CALL, NAMES.parse("role/admin"));
         assertThat(admin.path("branch").asText()).isEmpty();
         assertThat(admin.path("id").asLong()).isZero();

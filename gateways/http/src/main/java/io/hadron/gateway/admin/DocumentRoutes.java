@@ -3,21 +3,21 @@ package io.hadron.gateway.admin;
 import static io.hadron.gateway.admin.ObjectRoutes.DRY_RUN;
 import static io.hadron.gateway.admin.ObjectRoutes.TAKE_OVER;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.SourceFile;
 import io.hadron.core.model.Names;
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.ApiFailure;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.schema.ChangeOperations;
+import io.hadron.operations.schema.ChangeReport;
 import io.hadron.operations.schema.Lint;
+import io.hadron.operations.schema.LintResult;
 import io.hadron.proto.ErrorCode;
 import java.util.List;
 
@@ -49,13 +49,13 @@ final class DocumentRoutes {
     static List<Route> routes() {
         return List.of(
                 taking("lint", "Check documents without comparing them to the cluster.")
-                        .handle(DocumentRoutes::lint),
+                        .answers(LintResult.class, DocumentRoutes::lint),
                 taking("plan", "Show the changes that apply would make, and its problems.")
                         .params(BRANCH, REVISION, ALLOW_DATA_LOSS, TAKE_OVER)
-                        .handle(DocumentRoutes::plan),
+                        .answers(ChangeReport.class, DocumentRoutes::plan),
                 taking("apply", "Create or change objects, all or none.")
                         .params(BRANCH, REVISION, ALLOW_DATA_LOSS, TAKE_OVER, DRY_RUN)
-                        .handle(DocumentRoutes::apply));
+                        .answers(ChangeReport.class, DocumentRoutes::apply));
     }
 
     private static Route.Builder taking(String command, String summary) {
@@ -67,30 +67,29 @@ final class DocumentRoutes {
                 .listing();
     }
 
-    private static Answer lint(Request request) {
-        ObjectNode result = Lint.check(files(request), namespace(request)).json();
-        if (result.path("problems").isEmpty()) {
-            return Answer.json(result);
+    private static HttpAnswer<LintResult> lint(Request request) {
+        LintResult result = Lint.check(files(request), namespace(request)).json();
+        if (result.problems().isEmpty()) {
+            return HttpAnswer.json(result);
         }
-        ObjectNode more = Json.object().set("result", result);
-        more.putObject("error").set("problems", result.path("problems"));
-        return Answer.failure(
+        return HttpAnswer.failure(
                 new ApiFailure(
                         422,
                         ErrorCode.INVALID_DDL.name(),
                         "the documents have problems",
                         "Correct the lines that the problems name."),
-                more);
+                result,
+                result.problems());
     }
 
-    private static Answer plan(Request request) {
-        return Answer.json(ChangeOperations.plan(request, changes(request)).json());
+    private static HttpAnswer<ChangeReport> plan(Request request) {
+        return HttpAnswer.json(ChangeOperations.plan(request, changes(request)).json());
     }
 
-    private static Answer apply(Request request) {
+    private static HttpAnswer<ChangeReport> apply(Request request) {
         return request.get(DRY_RUN)
                 ? plan(request)
-                : Answer.report(ChangeOperations.apply(request, changes(request)));
+                : HttpAnswer.report(ChangeOperations.apply(request, changes(request)));
     }
 
     private static ChangeSet changes(Request request) {

@@ -6,6 +6,7 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Dedupe;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -14,6 +15,7 @@ import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.schema.ChangeOperations;
+import io.hadron.operations.schema.ChangeReport;
 import io.hadron.operations.schema.NewStream;
 import io.hadron.operations.schema.ObjectJson;
 import io.hadron.operations.schema.ObjectOperations;
@@ -91,12 +93,12 @@ final class ObjectRoutes {
                                 DRY_RUN,
                                 OUTPUT)
                         .alsoAnswers(YAML)
-                        .handle(ObjectRoutes::createStream),
+                        .answers(ChangeReport.class, ObjectRoutes::createStream),
                 Route.post("/delete", "Delete objects, all or none.")
                         .command("delete")
                         .params(OBJECT, ALLOW_DATA_LOSS, TAKE_OVER, IGNORE_NOT_FOUND)
                         .listing()
-                        .handle(ObjectRoutes::delete));
+                        .answers(ChangeReport.class, ObjectRoutes::delete));
     }
 
     private static Route.Builder reading(String path, String summary) {
@@ -133,10 +135,10 @@ final class ObjectRoutes {
                         .parse(request.path("kind") + "/" + namespace + request.path("name"));
         return wantsYaml(request)
                 ? yaml(ObjectOperations.documents(ObjectOperations.get(request, List.of(ref))))
-                : Answer.json(ObjectOperations.describe(request, ref));
+                : HttpAnswer.json(ObjectOperations.describe(request, ref));
     }
 
-    private static Answer createStream(Request request) {
+    private static HttpAnswer<ChangeReport> createStream(Request request) {
         Dedupe.IdKind ids =
                 Optional.ofNullable(request.find(OUT_TABLE))
                         .flatMap(Dedupe.IdKind::of)
@@ -155,7 +157,7 @@ final class ObjectRoutes {
                         ids,
                         request.get(COMPACT));
         if (!wantsYaml(request)) {
-            return Answer.json(
+            return HttpAnswer.json(
                     ChangeOperations.createStream(request, stream, request.get(DRY_RUN)).json());
         }
         if (!request.get(DRY_RUN)) {
@@ -164,10 +166,10 @@ final class ObjectRoutes {
         return yaml(stream.document());
     }
 
-    private static Answer delete(Request request) {
+    private static HttpAnswer<ChangeReport> delete(Request request) {
         List<ObjectRef> refs =
                 request.all(OBJECT).stream().map(request.names()::parse).distinct().toList();
-        return Answer.report(
+        return HttpAnswer.report(
                 ChangeOperations.delete(
                         request,
                         refs,
@@ -180,7 +182,8 @@ final class ObjectRoutes {
         return request.get(OUTPUT).equals("yaml");
     }
 
-    static Answer yaml(String documents) {
-        return Answer.bytes(YAML + "; charset=utf-8", documents.getBytes(StandardCharsets.UTF_8));
+    static <T> HttpAnswer<T> yaml(String documents) {
+        return HttpAnswer.bytes(
+                YAML + "; charset=utf-8", documents.getBytes(StandardCharsets.UTF_8));
     }
 }
