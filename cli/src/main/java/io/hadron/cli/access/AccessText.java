@@ -1,30 +1,26 @@
 package io.hadron.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Json;
 import io.hadron.operations.Report;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Output that the commands of this package share. */
 final class AccessText {
-    static final Column ROLES = new Column("ROLES", AccessText::roles, false);
 
     private AccessText() {}
 
-    static String roles(JsonNode node) {
-        return node.path("roles").isEmpty()
-                ? "none"
-                : String.join(",", Json.texts(node.path("roles")));
+    static String roles(List<String> roles) {
+        return roles.isEmpty() ? "none" : String.join(",", roles);
     }
 
-    static Column time(String title, String field) {
-        return new Column(title, row -> row.path(field).asText("never"), false);
+    static String time(@Nullable Instant time) {
+        return time == null ? "never" : time.toString();
     }
 
     /** Prints the report of a revocation. Returns the exit code. */
-    static int print(Session session, Report<ObjectNode> report, String text) {
+    static int print(Session session, Report<?> report, String text) {
         session.output().object(report.json(), _ -> text + "\n");
         return session.finish(report);
     }

@@ -1,5 +1,6 @@
 package io.hadron.cli.access;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Contexts;
 import io.hadron.cli.session.Credentials;
@@ -11,8 +12,8 @@ import io.hadron.client.ClientOptions;
 import io.hadron.client.admin.LoginSession;
 import io.hadron.core.model.Names;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.access.AccessJson;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.operations.access.CallerDetails;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,8 @@ public final class LoginCommand extends CliCommand {
             paramLabel = "NAME",
             description = "The user. The password comes from a prompt, or from standard input.")
     private @Nullable String user;
+
+    private record LoggedIn(@JsonUnwrapped CallerDetails caller, String context) {}
 
     @Override
     protected int run(Session session) throws IOException {
@@ -60,14 +63,14 @@ public final class LoginCommand extends CliCommand {
         }
         session.output()
                 .object(
-                        AccessJson.of(login.caller()).put("context", context),
-                        node ->
+                        new LoggedIn(CallerDetails.of(login.caller()), context),
+                        done ->
                                 "Logged in to "
                                         + context
                                         + " as "
                                         + login.caller().id()
                                         + " until "
-                                        + node.path("expires").asText()
+                                        + done.caller().expires()
                                         + ".\n");
         return ExitCode.OK;
     }

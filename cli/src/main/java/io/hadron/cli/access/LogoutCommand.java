@@ -1,6 +1,5 @@
 package io.hadron.cli.access;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Contexts;
 import io.hadron.cli.session.Session;
@@ -10,6 +9,7 @@ import io.hadron.client.admin.Revocation;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.operations.access.RevocationResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +21,8 @@ import picocli.CommandLine.Command;
 @Command(name = "logout", description = "End the session of the context, and forget it.")
 public final class LogoutCommand extends CliCommand {
     private static final Revocation NONE = new Revocation(List.of(), Duration.ZERO);
+
+    private record LoggedOut(List<String> silentNodes, @Nullable String context, boolean ended) {}
 
     @Override
     protected int run(Session session) throws IOException {
@@ -62,11 +64,14 @@ public final class LogoutCommand extends CliCommand {
 
     private static int print(
             Session session, String context, @Nullable Revocation ended, String text) {
-        Report<ObjectNode> report = AccessOperations.report(context, ended == null ? NONE : ended);
-        report.json()
-                .put("context", context.isEmpty() ? null : context)
-                .put("ended", ended != null)
-                .remove("name");
-        return AccessText.print(session, report, text);
+        Report<RevocationResult> report =
+                AccessOperations.report(context, ended == null ? NONE : ended);
+        LoggedOut result =
+                new LoggedOut(
+                        report.json().silentNodes(),
+                        context.isEmpty() ? null : context,
+                        ended != null);
+        session.output().object(result, _ -> text + "\n");
+        return session.finish(report);
     }
 }

@@ -1,16 +1,18 @@
 package io.hadron.cli.access;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.PrivateFile;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.operations.access.CreatedToken;
+import io.hadron.operations.access.TokenRow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +36,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class TokenCommand {
     private TokenCommand() {}
+
+    /** A new token whose secret is in a file, and null here. */
+    private record SavedToken(@JsonUnwrapped TokenRow token, @Nullable String secret) {}
 
     @Command(name = "create", description = "Create a token, and print its secret once.")
     static final class Create extends CliCommand {
@@ -65,19 +70,20 @@ public final class TokenCommand {
         @Override
         protected int run(Session session) {
             Path file = save == null ? null : writable(session.env().path(save).toAbsolutePath());
-            ObjectNode token = AccessOperations.createToken(session, name, roles, expires);
-            String secret = token.path("secret").asText() + "\n";
+            CreatedToken made = AccessOperations.createToken(session, name, roles, expires);
+            String secret = made.secret() + "\n";
             if (file != null) {
                 write(file, secret);
-                token.putNull("secret");
+                session.output().object(new SavedToken(made.token(), null), _ -> "");
+            } else {
+                session.output().object(made, _ -> secret);
             }
-            session.output().object(token, _ -> file == null ? secret : "");
             session.output().flush();
             session.say(
                     "Created the token "
                             + name
                             + "; expires: "
-                            + token.path("expires").asText("never")
+                            + AccessText.time(made.token().expires())
                             + (file == null
                                     ? ". Its secret cannot be shown again."
                                     : ". Its secret is in " + file));
@@ -117,13 +123,13 @@ public final class TokenCommand {
     static final class ListTokens extends CliCommand {
         @Override
         protected int run(Session session) {
-            Table table =
-                    new Table(
-                            Column.text("NAME", "name"),
-                            AccessText.ROLES,
-                            AccessText.time("EXPIRES", "expires"),
-                            AccessText.time("LAST USE", "lastUsed"),
-                            Column.text("CREATED BY", "createdBy"));
+            Table<TokenRow> table =
+                    new Table<>(
+                            Column.text("NAME", TokenRow::name),
+                            Column.text("ROLES", row -> AccessText.roles(row.roles())),
+                            Column.text("EXPIRES", row -> AccessText.time(row.expires())),
+                            Column.text("LAST USE", row -> AccessText.time(row.lastUsed())),
+                            Column.text("CREATED BY", TokenRow::createdBy));
             session.output().rows(AccessOperations.tokens(session), table);
             return ExitCode.OK;
         }

@@ -1,13 +1,14 @@
 package io.hadron.cli.access;
 
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.operations.access.UserRow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,12 +70,12 @@ public final class UserCommand {
     static final class ListUsers extends CliCommand {
         @Override
         protected int run(Session session) {
-            Table table =
-                    new Table(
-                            Column.text("NAME", "name"),
-                            AccessText.ROLES,
-                            AccessText.time("CREATED", "created"),
-                            Column.text("CREATED BY", "createdBy"));
+            Table<UserRow> table =
+                    new Table<>(
+                            Column.text("NAME", UserRow::name),
+                            Column.text("ROLES", row -> AccessText.roles(row.roles())),
+                            Column.text("CREATED", UserRow::created),
+                            Column.text("CREATED BY", UserRow::createdBy));
             session.output().rows(AccessOperations.users(session), table);
             return ExitCode.OK;
         }

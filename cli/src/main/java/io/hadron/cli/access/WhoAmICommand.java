@@ -1,11 +1,10 @@
 package io.hadron.cli.access;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Json;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.operations.access.CallerDetails;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -19,12 +18,12 @@ public final class WhoAmICommand extends CliCommand {
         session.output()
                 .object(
                         AccessOperations.whoAmI(session),
-                        node -> text(node, session.target().url()));
+                        self -> text(self, session.target().url()));
         return ExitCode.OK;
     }
 
-    private static String text(ObjectNode node, String url) {
-        String mode = node.path("mode").asText();
+    private static String text(CallerDetails self, String url) {
+        String mode = self.mode();
         String head =
                 """
                 %s at %s
@@ -33,14 +32,14 @@ public final class WhoAmICommand extends CliCommand {
                   mode:    %s
                 """
                         .formatted(
-                                node.path("caller").asText(),
+                                self.caller(),
                                 url,
-                                AccessText.roles(node),
-                                node.path("expires").asText("never"),
+                                AccessText.roles(self.roles()),
+                                AccessText.time(self.expires()),
                                 mode.equals("required")
                                         ? mode
                                         : mode + ", so every caller may do everything");
-        List<String> documents = Json.texts(node.path("documents"));
+        List<String> documents = self.documents();
         return documents.isEmpty() ? head : head + "\n" + String.join("---\n", documents);
     }
 }

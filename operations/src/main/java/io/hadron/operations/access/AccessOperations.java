@@ -1,6 +1,5 @@
 package io.hadron.operations.access;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.AccessAdmin;
 import io.hadron.client.admin.NewToken;
 import io.hadron.client.admin.Revocation;
@@ -8,7 +7,6 @@ import io.hadron.core.model.Names;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
@@ -21,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class AccessOperations {
     private AccessOperations() {}
 
-    public static ObjectNode whoAmI(Call call) {
-        return AccessJson.of(call.admin().access().whoAmI());
+    public static CallerDetails whoAmI(Call call) {
+        return CallerDetails.of(call.admin().access().whoAmI());
     }
 
     /** Creates a token. The field {@code secret} of the answer is its only copy. */
-    public static ObjectNode createToken(
+    public static CreatedToken createToken(
             Call call, String name, List<String> roles, @Nullable Duration lifetime) {
         checkNames(name, roles);
         if (lifetime != null && lifetime.compareTo(Duration.ofMillis(1)) < 0) {
@@ -34,35 +32,34 @@ public final class AccessOperations {
                     "the token would expire at once", "give it a longer time, such as 90d");
         }
         NewToken made = call.admin().access().createToken(name, roles, lifetime);
-        return AccessJson.of(made.token()).put("secret", made.secret());
+        return new CreatedToken(TokenRow.of(made.token()), made.secret());
     }
 
-    public static List<ObjectNode> tokens(Call call) {
-        return call.admin().access().tokens().stream().map(AccessJson::of).toList();
+    public static List<TokenRow> tokens(Call call) {
+        return call.admin().access().tokens().stream().map(TokenRow::of).toList();
     }
 
-    public static Report<ObjectNode> revokeToken(Call call, String name) {
+    public static Report<RevocationResult> revokeToken(Call call, String name) {
         checkName(name);
         return report(name, call.admin().access().revokeToken(name));
     }
 
-    public static ObjectNode createUser(
-            Call call, String name, String password, List<String> roles) {
+    public static UserRow createUser(Call call, String name, String password, List<String> roles) {
         checkNames(name, roles);
-        return AccessJson.of(call.admin().access().createUser(name, password, roles));
+        return UserRow.of(call.admin().access().createUser(name, password, roles));
     }
 
-    public static List<ObjectNode> users(Call call) {
-        return call.admin().access().users().stream().map(AccessJson::of).toList();
+    public static List<UserRow> users(Call call) {
+        return call.admin().access().users().stream().map(UserRow::of).toList();
     }
 
-    public static Report<ObjectNode> setPassword(Call call, String name, String password) {
+    public static Report<RevocationResult> setPassword(Call call, String name, String password) {
         checkName(name);
         return report(name, call.admin().access().setPassword(name, password));
     }
 
     /** Changes the caller's own password. */
-    public static Report<ObjectNode> changePassword(
+    public static Report<RevocationResult> changePassword(
             Call call, String oldPassword, String password) {
         AccessAdmin access = call.admin().access();
         return report(
@@ -70,7 +67,7 @@ public final class AccessOperations {
                 access.changePassword(oldPassword, password));
     }
 
-    public static Report<ObjectNode> deleteUser(Call call, String name) {
+    public static Report<RevocationResult> deleteUser(Call call, String name) {
         checkName(name);
         return report(name, call.admin().access().deleteUser(name));
     }
@@ -91,15 +88,13 @@ public final class AccessOperations {
     }
 
     /** Describes the end of the access of a token, a user or a session. */
-    public static Report<ObjectNode> report(String name, Revocation revocation) {
+    public static Report<RevocationResult> report(String name, Revocation revocation) {
         List<String> silent = revocation.silentNodes();
-        ObjectNode node = Json.object().put("name", name);
-        silent.forEach(node.putArray("silentNodes")::add);
         String until =
                 revocation.maxStale().isZero()
                         ? "until it reaches the cluster again"
                         : "for up to " + Figures.age(revocation.maxStale().toMillis());
-        return Report.of(node)
+        return Report.of(new RevocationResult(name, silent))
                 .withNoteIf(
                         !silent.isEmpty(),
                         "warning: the change is stored, but these nodes did not confirm it: "

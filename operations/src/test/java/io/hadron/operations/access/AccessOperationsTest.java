@@ -2,10 +2,8 @@ package io.hadron.operations.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.Revocation;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.Report;
 import java.time.Duration;
 import java.util.List;
@@ -14,10 +12,10 @@ import org.junit.jupiter.api.Test;
 class AccessOperationsTest {
     @Test
     void aSilentNodeIsNamedAndMakesTheRevocationFallShort() {
-        Report<ObjectNode> report =
+        Report<RevocationResult> report =
                 AccessOperations.report("ci", new Revocation(List.of("3"), Duration.ofMinutes(15)));
         assertThat(report.shortfall()).isEqualTo(FailureKind.UNAVAILABLE);
-        assertThat(Json.texts(report.json().path("silentNodes"))).containsExactly("3");
+        assertThat(report.json().silentNodes()).containsExactly("3");
         assertThat(report.notes().getFirst()).contains("confirm it: 3", "up to 15");
     }
 }

@@ -2,8 +2,8 @@ package io.hadron.gateway.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.HadronException;
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.ApiFailure;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -12,6 +12,10 @@ import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.operations.access.CreatedToken;
+import io.hadron.operations.access.RevocationResult;
+import io.hadron.operations.access.TokenRow;
+import io.hadron.operations.access.UserRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -41,65 +45,70 @@ final class AccessRoutes {
                 Route.get("/tokens", "List the tokens.")
                         .command("token list")
                         .listing()
-                        .handle(request -> Answer.json(AccessOperations.tokens(request))),
+                        .answersList(
+                                TokenRow.class,
+                                request -> HttpAnswer.json(AccessOperations.tokens(request))),
                 Route.post("/tokens/{name}", "Create a token. Only this answer has its secret.")
                         .command("token create")
                         .params(ROLE, EXPIRES)
-                        .handle(AccessRoutes::createToken),
+                        .answers(CreatedToken.class, AccessRoutes::createToken),
                 Route.delete("/tokens/{name}", "Revoke a token.")
                         .command("token revoke")
-                        .handle(ofName(AccessOperations::revokeToken)),
+                        .answers(RevocationResult.class, ofName(AccessOperations::revokeToken)),
                 Route.get("/users", "List the users.")
                         .command("user list")
                         .listing()
-                        .handle(request -> Answer.json(AccessOperations.users(request))),
+                        .answersList(
+                                UserRow.class,
+                                request -> HttpAnswer.json(AccessOperations.users(request))),
                 Route.post("/users/{name}", "Create a user.")
                         .command("user create")
                         .params(ROLE)
-                        .body("application/json", "An object with the field password.")
+                        .body(NewUser.class, "An object with the field password.")
                         .maxBody(MAX_BODY_BYTES)
-                        .handle(AccessRoutes::createUser),
+                        .answers(UserRow.class, AccessRoutes::createUser),
                 Route.put(
                                 "/users/{name}/password",
                                 "Change a password, and end the user's sessions.")
                         .command("user passwd")
                         .body(
-                                "application/json",
+                                PasswordChange.class,
                                 "An object with password; for your own, also oldPassword.")
                         .maxBody(MAX_BODY_BYTES)
-                        .handle(AccessRoutes::setPassword),
+                        .answers(RevocationResult.class, AccessRoutes::setPassword),
                 Route.delete("/users/{name}", "Delete a user, and end the user's sessions.")
                         .command("user delete")
-                        .handle(ofName(AccessOperations::deleteUser)));
+                        .answers(RevocationResult.class, ofName(AccessOperations::deleteUser)));
     }
 
-    private static Route.Handler ofName(BiFunction<Call, String, Report<?>> operation) {
-        return request -> Answer.report(operation.apply(request, request.path("name")));
+    private static Route.Answering<RevocationResult> ofName(
+            BiFunction<Call, String, Report<RevocationResult>> operation) {
+        return request -> HttpAnswer.report(operation.apply(request, request.path("name")));
     }
 
-    private static Answer createToken(Request request) {
-        return Answer.json(
+    private static HttpAnswer<CreatedToken> createToken(Request request) {
+        return HttpAnswer.json(
                 AccessOperations.createToken(
                         request, request.path("name"), roles(request), request.find(EXPIRES)));
     }
 
-    private static Answer createUser(Request request) {
+    private static HttpAnswer<UserRow> createUser(Request request) {
         String password = fields(request, PASSWORD).getFirst();
-        return Answer.json(
+        return HttpAnswer.json(
                 AccessOperations.createUser(
                         request, request.path("name"), password, roles(request)));
     }
 
-    private static Answer setPassword(Request request) {
+    private static HttpAnswer<RevocationResult> setPassword(Request request) {
         String name = request.path("name");
         if (!request.caller().id().equals("user:" + name)) {
-            return Answer.report(
+            return HttpAnswer.report(
                     AccessOperations.setPassword(
                             request, name, fields(request, PASSWORD).getFirst()));
         }
         List<String> both = fields(request, OLD_PASSWORD, PASSWORD);
         try {
-            return Answer.report(
+            return HttpAnswer.report(
                     AccessOperations.changePassword(request, both.getFirst(), both.getLast()));
         } catch (HadronException.Unauthorized wrong) {
             // After a 401, a client would drop its valid session.
