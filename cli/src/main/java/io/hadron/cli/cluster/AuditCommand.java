@@ -1,12 +1,14 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
+import io.hadron.operations.cluster.AuditRow;
 import io.hadron.operations.cluster.AuditTrail;
+import io.hadron.operations.cluster.AuditedRequest;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,13 +24,14 @@ import picocli.CommandLine.Spec;
                     + " the first use of --from or --all."
         })
 final class AuditCommand extends CliCommand {
-    static final Table TABLE =
-            new Table(
-                    Column.text("TIME", "time"),
-                    new Column("BY", row -> joined(row, "by", "person"), false),
-                    Column.text("ACTION", "action"),
-                    new Column("WHAT", row -> joined(row, "text", "order"), false),
-                    Column.text("REASON", "reason"));
+    static final Table<AuditRow> TABLE =
+            new Table<>(
+                    Column.text("TIME", AuditRow::time),
+                    new Column<>("BY", row -> joined(row, row.by(), AuditedRequest::person), false),
+                    Column.text("ACTION", AuditRow::action),
+                    new Column<>(
+                            "WHAT", row -> joined(row, row.text(), AuditedRequest::order), false),
+                    Column.text("REASON", AuditRow::reason));
 
     @Option(
             names = "--limit",
@@ -61,8 +64,9 @@ final class AuditCommand extends CliCommand {
         return session.print(from == null ? trail.newest() : trail.since(from), TABLE);
     }
 
-    private static String joined(JsonNode row, String field, String gloss) {
-        return row.path(field).asText()
-                + (row.has(gloss) ? " (" + row.path(gloss).asText() + ")" : "");
+    private static String joined(
+            AuditRow row, String text, Function<AuditedRequest, @Nullable String> field) {
+        String gloss = row.request() == null ? null : field.apply(row.request());
+        return gloss == null ? text : text + " (" + gloss + ")";
     }
 }

@@ -1,14 +1,16 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Json;
+import io.hadron.operations.cluster.ClusterDetails;
 import io.hadron.operations.cluster.ClusterOperations;
+import io.hadron.operations.cluster.ControlGroups;
+import io.hadron.operations.cluster.MaintenanceResult;
+import io.hadron.operations.cluster.NodeRow;
+import io.hadron.operations.cluster.RebalanceResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,61 +42,59 @@ public final class ClusterCommand {
             return ExitCode.OK;
         }
 
-        static String text(ObjectNode status) {
-            JsonNode groups = status.path("groups");
+        static String text(ClusterDetails status) {
+            ControlGroups groups = status.groups();
             return "Cluster "
-                    + status.path("clusterId").asText()
+                    + status.clusterId()
                     + " is "
-                    + (status.path("ready").asBoolean() ? "ready" : "NOT READY")
+                    + (status.ready() ? "ready" : "NOT READY")
                     + "\n  controller: leader "
-                    + orNone(status.path("controllerLeader").asText())
+                    + orNone(status.controllerLeader())
                     + ", voters "
-                    + orNone(texts(status.path("controllerVoters")))
+                    + orNone(String.join(", ", status.controllerVoters()))
                     + "\n  metadata version: "
-                    + status.path("metadataVersion").asText()
+                    + status.metadataVersion()
                     + "\n  feature level: "
                     + level(status)
-                    + kafka(status.path("nodes"))
+                    + kafka(status.nodes())
                     + "\n  healing: "
                     + healing(status)
                     + "\n  control groups: "
-                    + groups.path("total").asText()
+                    + groups.total()
                     + "; without leader "
-                    + groups.path("leaderless").asText()
+                    + groups.leaderless()
                     + ", under-replicated "
-                    + groups.path("underReplicated").asText()
+                    + groups.underReplicated()
                     + ", unavailable "
-                    + groups.path("unavailable").asText()
-                    + (groups.path("dormant").asInt() == 0
-                            ? ""
-                            : "; dormant " + groups.path("dormant").asText())
+                    + groups.unavailable()
+                    + (groups.dormant() == 0 ? "" : "; dormant " + groups.dormant())
                     + "\n\n"
-                    + ClusterTables.NODES.render(rows(status.path("nodes")))
-                    + troubles(rows(groups.path("troubles")));
+                    + ClusterTables.NODES.render(status.nodes())
+                    + troubles(groups.troubles());
         }
 
-        private static String level(ObjectNode status) {
-            int level = status.path("featureLevel").asInt();
-            int possible = status.path("possibleFeatureLevel").asInt();
+        private static String level(ClusterDetails status) {
+            int level = status.featureLevel();
+            int possible = status.possibleFeatureLevel();
             return possible > level
                     ? level + "; all nodes support " + possible + ": hadron cluster upgrade"
                     : Integer.toString(level);
         }
 
-        private static String healing(ObjectNode status) {
-            String after = status.path("healAfter").asText();
-            String until = status.path("maintenanceUntil").asText();
+        private static String healing(ClusterDetails status) {
+            String after = status.healAfter();
+            String until = status.maintenanceUntil();
             return (after.equals("off") ? after : "after " + after)
                     + (until.isEmpty() ? "" : "; maintenance until " + until);
         }
 
-        private static String kafka(JsonNode nodes) {
+        private static String kafka(List<NodeRow> nodes) {
             List<String> addresses = new ArrayList<>();
             List<String> without = new ArrayList<>();
-            for (JsonNode node : nodes) {
-                String address = node.path("kafkaAddress").asText();
+            for (NodeRow node : nodes) {
+                String address = node.kafkaAddress();
                 if (address.isEmpty()) {
-                    without.add(node.path("id").asText());
+                    without.add(node.id());
                 } else {
                     addresses.add(address);
                 }
@@ -108,22 +108,12 @@ public final class ClusterCommand {
             return addresses.isEmpty() ? "" : "\n  kafka: " + String.join(",", addresses) + gap;
         }
 
-        private static String troubles(List<JsonNode> troubles) {
+        private static String troubles(List<ControlGroups.Trouble> troubles) {
             return troubles.isEmpty() ? "" : "\n" + ClusterTables.TROUBLES.render(troubles);
         }
 
         private static String orNone(String text) {
             return text.isEmpty() ? "none" : text;
-        }
-
-        private static String texts(JsonNode array) {
-            return String.join(", ", Json.texts(array));
-        }
-
-        private static List<JsonNode> rows(JsonNode array) {
-            List<JsonNode> rows = new ArrayList<>();
-            array.forEach(rows::add);
-            return rows;
         }
     }
 
@@ -142,7 +132,7 @@ public final class ClusterCommand {
         @Override
         protected int run(Session session) throws InterruptedException {
             Reminder reminder = new Reminder(session);
-            ObjectNode result;
+            RebalanceResult result;
             try (Progress progress = session.progress("rebalancing", -1)) {
                 result =
                         noWait
@@ -155,7 +145,7 @@ public final class ClusterCommand {
                                                     "Rebalancing: " + sum + " changes so far");
                                         });
             }
-            int changes = result.path("changes").asInt();
+            int changes = result.changes();
             session.output()
                     .object(
                             result,
@@ -192,10 +182,10 @@ public final class ClusterCommand {
             return ExitCode.OK;
         }
 
-        private String text(ObjectNode result) {
+        private String text(MaintenanceResult result) {
             return end
                     ? "the maintenance has ended\n"
-                    : "maintenance until " + result.path("maintenanceUntil").asText() + "\n";
+                    : "maintenance until " + result.maintenanceUntil() + "\n";
         }
     }
 }

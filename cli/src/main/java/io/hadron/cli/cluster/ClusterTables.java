@@ -1,67 +1,62 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
+import io.hadron.operations.cluster.ControlGroups;
+import io.hadron.operations.cluster.NodeRow;
 
 /** The tables of nodes and of control groups with a problem. */
 final class ClusterTables {
-    static final Table NODES =
-            new Table(
-                    Column.text("ID", "id"),
-                    Column.text("ADDRESS", "address"),
-                    Column.text("RACK", "rack"),
-                    new Column("STATE", ClusterTables::state, false),
-                    Column.text("PID", "pid"),
-                    Column.number("REPLICAS", "replicas"),
-                    Column.number("LEADERS", "leaders"),
-                    Column.number("ONLY COPIES", "onlyCopies"),
-                    Column.number("STOPPED", "stopped"),
-                    Column.text("CRC", "crc"),
-                    Column.text("VERSION", "version"),
-                    Column.millis("UP", "uptimeMs"),
-                    Column.number("LEVEL", "featureLevel"));
+    static final Table<NodeRow> NODES =
+            new Table<>(
+                    Column.text("ID", NodeRow::id),
+                    Column.text("ADDRESS", NodeRow::address),
+                    Column.text("RACK", NodeRow::rack),
+                    new Column<>("STATE", ClusterTables::state, false),
+                    Column.text("PID", NodeRow::pid),
+                    Column.number("REPLICAS", NodeRow::replicas),
+                    Column.number("LEADERS", NodeRow::leaders),
+                    Column.number("ONLY COPIES", NodeRow::onlyCopies),
+                    Column.number("STOPPED", NodeRow::stopped),
+                    Column.text("CRC", NodeRow::crc),
+                    Column.text("VERSION", NodeRow::version),
+                    Column.millis("UP", NodeRow::uptimeMs),
+                    Column.number("LEVEL", NodeRow::featureLevel));
 
-    static final Table TROUBLES =
-            new Table(
-                    Column.text("GROUP", "group"),
-                    Column.text("STATE", "state"),
-                    Column.text("LEADER", "leader"),
-                    Column.number("TERM", "term"),
-                    new Column("REPLICAS", row -> list(row.path("replicas")), false),
-                    new Column("MISSING", row -> list(row.path("missing")), false));
+    static final Table<ControlGroups.Trouble> TROUBLES =
+            new Table<>(
+                    Column.text("GROUP", ControlGroups.Trouble::group),
+                    Column.text("STATE", ControlGroups.Trouble::state),
+                    Column.text("LEADER", ControlGroups.Trouble::leader),
+                    Column.number("TERM", ControlGroups.Trouble::term),
+                    Column.text("REPLICAS", row -> String.join(",", row.replicas())),
+                    Column.text("MISSING", row -> String.join(",", row.missing())));
 
     private ClusterTables() {}
 
-    private static String state(JsonNode row) {
-        String mode = row.path("mode").asText();
+    private static String state(NodeRow row) {
+        String mode = row.mode();
         String state =
-                row.path("state").asText()
-                        + (row.path("diskFull").asBoolean() ? ", disk full" : "")
-                        + (row.path("detached").asBoolean() ? ", no controller" : "");
+                row.state()
+                        + (row.diskFull() ? ", disk full" : "")
+                        + (row.detached() ? ", no controller" : "");
         return state
                 + (mode.isEmpty() || mode.equals("active") ? "" : ", " + mode)
-                + (row.has("healing") ? ", " + healing(row.path("healing")) : "");
+                + (row.healing() != null ? ", " + healing(row.healing()) : "");
     }
 
-    private static String healing(JsonNode healing) {
-        String obstacle = healing.path("obstacles").path(0).asText().replace('-', ' ');
-        if (healing.path("begun").asBoolean()) {
+    private static String healing(NodeRow.Healing healing) {
+        String obstacle = healing.obstacles().stream().findFirst().orElse("").replace('-', ' ');
+        if (healing.begun()) {
             return "healing "
-                    + healing.path("rebuilt").asInt()
+                    + healing.rebuilt()
                     + "/"
-                    + healing.path("replicas").asInt()
+                    + healing.replicas()
                     + (obstacle.isEmpty() ? "" : ": " + obstacle);
         }
         return obstacle.isEmpty()
-                ? "healing in " + Figures.age(healing.path("dueInMs").asLong())
+                ? "healing in " + Figures.age(healing.dueInMs())
                 : "not healing: " + obstacle;
-    }
-
-    private static String list(JsonNode texts) {
-        StringBuilder out = new StringBuilder();
-        texts.forEach(text -> out.append(out.isEmpty() ? "" : ",").append(text.asText()));
-        return out.isEmpty() ? "-" : out.toString();
     }
 }

@@ -1,13 +1,13 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.Json;
+import io.hadron.operations.cluster.DescribedNode;
 import io.hadron.operations.cluster.NodeOperations;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.hadron.operations.cluster.NodeRow;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,23 +22,11 @@ import picocli.CommandLine.Parameters;
 final class DescribeNodeCommand extends CliCommand {
     static final int SHOWN = 20;
 
-    /** The node's fields that count control groups, with the title of each. */
-    private static final Map<String, String> TITLES = titles();
-
     @Parameters(paramLabel = "ID", description = "The node.")
     private String id = "";
 
     @Option(names = "--all", description = "List all control groups in a table, too.")
     private boolean all;
-
-    private static Map<String, String> titles() {
-        Map<String, String> titles = new LinkedHashMap<>();
-        titles.put("onlyCopies", "only copies");
-        titles.put("stopped", "stopped replicas");
-        titles.put("learners", "replicas that are catching up");
-        titles.put("leaders", "leader of");
-        return titles;
-    }
 
     @Override
     protected int run(Session session) {
@@ -48,29 +36,33 @@ final class DescribeNodeCommand extends CliCommand {
         return ExitCode.OK;
     }
 
-    static String text(ObjectNode node) {
+    static String text(DescribedNode described) {
         StringBuilder out = new StringBuilder();
-        node.properties().stream()
-                .filter(field -> !field.getKey().equals("groups"))
-                .forEach(field ->
-                        out.append(field.getKey())
+        Json.tree(described.details())
+                .forEachEntry((name, value) ->
+                        out.append(name)
                                 .append(": ")
-                                .append(
-                                        field.getValue().isValueNode()
-                                                ? field.getValue().asText()
-                                                : field.getValue().toString())
+                                .append(value.isValueNode() ? value.asText() : value.toString())
                                 .append('\n'));
-        TITLES.forEach((field, title) -> {
-            JsonNode names = node.path("groups").path(field);
-            if (!names.isEmpty()) {
-                out.append('\n').append(title).append(":\n");
-                names.forEach(name -> out.append("  ").append(name.asText()).append('\n'));
-                int more = node.path(field).asInt() - names.size();
-                if (more > 0) {
-                    out.append("  and ").append(more).append(" more: --all lists them\n");
-                }
-            }
-        });
+        NodeRow node = described.details().node();
+        DescribedNode.Groups groups = described.groups();
+        if (groups != null) {
+            section(out, "only copies", groups.onlyCopies(), node.onlyCopies());
+            section(out, "stopped replicas", groups.stopped(), node.stopped());
+            section(out, "replicas that are catching up", groups.learners(), node.learners());
+            section(out, "leader of", groups.leaders(), node.leaders());
+        }
         return out.toString();
+    }
+
+    private static void section(StringBuilder out, String title, List<String> names, int total) {
+        if (names.isEmpty()) {
+            return;
+        }
+        out.append('\n').append(title).append(":\n");
+        names.forEach(name -> out.append("  ").append(name).append('\n'));
+        if (total > names.size()) {
+            out.append("  and ").append(total - names.size()).append(" more: --all lists them\n");
+        }
     }
 }

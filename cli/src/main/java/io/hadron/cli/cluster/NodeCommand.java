@@ -1,7 +1,5 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
@@ -9,11 +7,14 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.NodeMode;
-import io.hadron.operations.Json;
 import io.hadron.operations.cluster.Draining;
+import io.hadron.operations.cluster.DrainingNode;
+import io.hadron.operations.cluster.NodeDetails;
 import io.hadron.operations.cluster.NodeOperations;
+import io.hadron.operations.cluster.RemovedNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,11 +69,11 @@ public final class NodeCommand {
             return ExitCode.OK;
         }
 
-        private ObjectNode await(Session session, Draining draining) throws InterruptedException {
+        private DrainingNode await(Session session, Draining draining) throws InterruptedException {
             Duration timeout = Objects.requireNonNullElse(session.options().timeout(), PATIENCE);
             long begun = System.nanoTime();
             Reminder reminder = new Reminder(session);
-            ObjectNode node;
+            DrainingNode node;
             try (Progress progress = session.progress("draining node " + id, draining.total())) {
                 node =
                         draining.await(
@@ -88,8 +89,8 @@ public final class NodeCommand {
             return node;
         }
 
-        private String text(ObjectNode node) {
-            if (node.path("empty").asBoolean()) {
+        private String text(DrainingNode draining) {
+            if (draining.empty()) {
                 return "node "
                         + id
                         + " is empty: it can be stopped, or removed with hadron node remove "
@@ -100,7 +101,7 @@ public final class NodeCommand {
                     ? "node "
                             + id
                             + " leads nothing and can be stopped; "
-                            + node.path("replicas").asInt()
+                            + draining.node().replicas()
                             + " replicas stay on it, since no other node can take them\n"
                     : "node " + id + " is being drained: see hadron node describe " + id + "\n";
         }
@@ -134,7 +135,7 @@ public final class NodeCommand {
         session.output()
                 .object(
                         NodeOperations.setMode(session, id, mode),
-                        node -> "node " + id + " is " + node.path("mode").asText() + "\n");
+                        node -> "node " + id + " is " + node.mode() + "\n");
         return ExitCode.OK;
     }
 
@@ -163,19 +164,19 @@ public final class NodeCommand {
 
         @Override
         protected int run(Session session) {
-            ObjectNode node = NodeOperations.place(session, id, zone, rack);
+            NodeDetails node = NodeOperations.place(session, id, zone, rack);
             session.output().object(node, Place::text);
             return ExitCode.OK;
         }
 
-        private static String text(ObjectNode node) {
-            JsonNode properties = node.path("properties");
+        private static String text(NodeDetails details) {
+            Map<String, String> properties = details.properties();
             return "node "
-                    + node.path("id").asText()
+                    + details.node().id()
                     + ": zone "
-                    + properties.path("zone").asText("none")
+                    + properties.getOrDefault("zone", "none")
                     + ", rack "
-                    + properties.path("rack").asText("none")
+                    + properties.getOrDefault("rack", "none")
                     + "\n";
         }
     }
@@ -212,8 +213,8 @@ public final class NodeCommand {
                         yes,
                         "Remove node " + id + ", including data that no other node has?");
             }
-            ObjectNode result = NodeOperations.remove(session, id, acceptLoss);
-            session.output().object(result, row -> text(Json.texts(row.path("lost"))));
+            RemovedNode result = NodeOperations.remove(session, id, acceptLoss);
+            session.output().object(result, row -> text(row.lost()));
             return ExitCode.OK;
         }
 

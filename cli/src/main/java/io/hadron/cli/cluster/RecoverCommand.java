@@ -1,19 +1,19 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Progress;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Json;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Report;
 import io.hadron.operations.cluster.ClusterOperations;
 import io.hadron.operations.cluster.Partition;
+import io.hadron.operations.cluster.RecoveredPartition;
 import io.hadron.operations.cluster.Recoveries;
+import io.hadron.operations.cluster.RecoveryRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,12 +31,12 @@ import picocli.CommandLine.Parameters;
             "Without --accept-loss, it only shows what would be restored and lost."
         })
 final class RecoverCommand extends CliCommand {
-    private static final Table TABLE =
-            new Table(
-                    Column.text("PARTITION", "partition"),
-                    Column.text("STATE", "state"),
-                    Column.text("TERM", "term"),
-                    Column.text("PROBLEM", "problem"));
+    private static final Table<RecoveryRow> TABLE =
+            new Table<>(
+                    Column.text("PARTITION", RecoveryRow::partition),
+                    Column.text("STATE", RecoveryRow::state),
+                    Column.text("TERM", RecoveryRow::term),
+                    Column.text("PROBLEM", RecoveryRow::problem));
 
     @Parameters(
             arity = "0..*",
@@ -77,7 +77,7 @@ final class RecoverCommand extends CliCommand {
         }
         Recoveries recoveries = new Recoveries(session, leader, named);
         if (!acceptLoss) {
-            Report<List<ObjectNode>> report = recoveries.foretell();
+            Report<List<RecoveryRow>> report = recoveries.foretell();
             session.output().rows(report.json(), TABLE);
             session.output().flush();
             return session.finish(report);
@@ -97,7 +97,7 @@ final class RecoverCommand extends CliCommand {
 
     private int recover(Session session, Recoveries recoveries) {
         Reminder reminder = new Reminder(session);
-        Report<List<ObjectNode>> report;
+        Report<List<RecoveryRow>> report;
         try (Progress progress = session.progress("recovering", recoveries.size())) {
             report =
                     recoveries.run(
@@ -116,7 +116,7 @@ final class RecoverCommand extends CliCommand {
                 "Give up acknowledged records that only the other replicas of "
                         + partition
                         + " have?";
-        ObjectNode result =
+        RecoveredPartition result =
                 ClusterOperations.recover(
                         session,
                         partition,
@@ -128,14 +128,14 @@ final class RecoverCommand extends CliCommand {
         return ExitCode.OK;
     }
 
-    private static String text(ObjectNode result) {
-        return result.path("partition").asText()
+    private static String text(RecoveredPartition result) {
+        return result.partition()
                 + " is led by node "
-                + result.path("leader").asText()
+                + result.leader()
                 + " in term "
-                + result.path("term").asLong()
+                + result.term()
                 + "\n"
-                + String.join("\n", Json.texts(result.path("lost")))
+                + String.join("\n", result.lost())
                 + "\n";
     }
 }

@@ -1,13 +1,12 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Json;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.cluster.Securing;
+import io.hadron.operations.cluster.SecurityReport;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,33 +19,32 @@ import picocli.CommandLine.Option;
             "Once all nodes were in required, no node starts in a weaker mode."
         })
 final class SecureCommand extends CliCommand {
-    private static final Table NODES =
-            new Table(
-                    Column.text("NODE", "node"),
-                    Column.text("MODE", "mode"),
-                    new Column("CLIENT TLS", SecureCommand::tls, false),
-                    Column.text("SILENT", "silence"));
-    private static final Table WARNINGS =
-            new Table(Column.text("NODE", "node"), Column.text("WARNING", "text"));
-    private static final Table CALLERS =
-            new Table(
-                    Column.text("NODE", "node"),
-                    Column.text("CALLER", "caller"),
-                    Column.text("CLIENT", "client"),
-                    Column.text("HOST", "host"),
-                    Column.flag("CONNECTED", "connected"),
-                    Column.millis("AGO", "agoMs"),
-                    Column.number("CALLS", "count"),
-                    Column.text("METHOD", "operation"),
-                    Column.text("REASON", "reason"));
-    private static final Table CREDENTIALS =
-            new Table(
-                    Column.text("NAME", "id"),
-                    new Column(
-                            "ROLES",
-                            row -> String.join(", ", Json.texts(row.path("roles"))),
-                            false),
-                    Column.text("CREATED", "created"));
+    private static final Table<SecurityReport.Node> NODES =
+            new Table<>(
+                    Column.text("NODE", SecurityReport.Node::node),
+                    Column.text("MODE", SecurityReport.Node::mode),
+                    new Column<>("CLIENT TLS", SecureCommand::tls, false),
+                    Column.text("SILENT", SecurityReport.Node::silence));
+    private static final Table<SecurityReport.Warning> WARNINGS =
+            new Table<>(
+                    Column.text("NODE", SecurityReport.Warning::node),
+                    Column.text("WARNING", SecurityReport.Warning::text));
+    private static final Table<SecurityReport.Caller> CALLERS =
+            new Table<>(
+                    Column.text("NODE", SecurityReport.Caller::node),
+                    Column.text("CALLER", SecurityReport.Caller::caller),
+                    Column.text("CLIENT", SecurityReport.Caller::client),
+                    Column.text("HOST", SecurityReport.Caller::host),
+                    Column.flag("CONNECTED", SecurityReport.Caller::connected),
+                    Column.millis("AGO", SecurityReport.Caller::agoMs),
+                    Column.number("CALLS", SecurityReport.Caller::count),
+                    Column.text("METHOD", SecurityReport.Caller::operation),
+                    Column.text("REASON", SecurityReport.Caller::reason));
+    private static final Table<SecurityReport.Credential> CREDENTIALS =
+            new Table<>(
+                    Column.text("NAME", SecurityReport.Credential::id),
+                    new Column<>("ROLES", row -> String.join(", ", row.roles()), false),
+                    Column.text("CREATED", SecurityReport.Credential::created));
 
     @Option(
             names = "--undo",
@@ -62,25 +60,29 @@ final class SecureCommand extends CliCommand {
         return ExitCode.OK;
     }
 
-    private static String text(JsonNode status) {
-        return (status.path("secured").asBoolean()
+    private static String text(SecurityReport status) {
+        return (status.secured()
                         ? "The cluster is secured: no node starts in a weaker mode.\n"
                         : "The cluster is not secured: nodes may start in weaker modes than required.\n")
-                + section("", NODES, status, "nodes")
-                + section("", WARNINGS, status, "warnings")
-                + section("The mode required would refuse:\n", CALLERS, status, "wouldRefuse")
-                + section("Created without a token:\n", CREDENTIALS, status, "madeAnonymously")
-                + (status.path("detailed").asBoolean()
-                        ? ""
-                        : "\nOnly admins see callers, tokens and users.\n")
+                + section("", NODES, status.nodes(), 0)
+                + section("", WARNINGS, status.warnings(), 0)
+                + section(
+                        "The mode required would refuse:\n",
+                        CALLERS,
+                        status.wouldRefuse(),
+                        status.wouldRefuseOmitted())
+                + section(
+                        "Created without a token:\n",
+                        CREDENTIALS,
+                        status.madeAnonymously(),
+                        status.madeAnonymouslyOmitted())
+                + (status.detailed() ? "" : "\nOnly admins see callers, tokens and users.\n")
                 + "\nNext: "
-                + status.path("next").asText()
+                + status.next()
                 + "\n";
     }
 
-    private static String section(String title, Table table, JsonNode status, String field) {
-        List<JsonNode> rows = status.path(field).valueStream().toList();
-        long omitted = status.path(field + "Omitted").asLong();
+    private static <T> String section(String title, Table<T> table, List<T> rows, long omitted) {
         return rows.isEmpty()
                 ? ""
                 : "\n"
@@ -89,10 +91,10 @@ final class SecureCommand extends CliCommand {
                         + (omitted == 0 ? "" : "and " + omitted + " more\n");
     }
 
-    private static String tls(JsonNode node) {
-        if (!node.path("silence").asText().isEmpty()) {
+    private static String tls(SecurityReport.Node node) {
+        if (!node.silence().isEmpty()) {
             return "?";
         }
-        return node.path("tls").asBoolean() ? "yes" : "no";
+        return node.tls() ? "yes" : "no";
     }
 }

@@ -1,13 +1,11 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.Json;
 import io.hadron.operations.cluster.ClusterOperations;
+import io.hadron.operations.cluster.UpgradeResult;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,36 +28,34 @@ final class UpgradeCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        ObjectNode result =
+        UpgradeResult result =
                 ClusterOperations.upgrade(session, dryRun, plan -> confirm(session, plan));
         session.output().object(result, change -> text(change) + "\n");
         return ExitCode.OK;
     }
 
-    private void confirm(Session session, ObjectNode plan) {
+    private void confirm(Session session, UpgradeResult plan) {
         session.say(text(plan));
         Confirmation.require(
-                session,
-                yes,
-                "Raise the feature level to " + plan.path("to").asInt() + " permanently?");
+                session, yes, "Raise the feature level to " + plan.to() + " permanently?");
     }
 
-    static String text(JsonNode change) {
-        int from = change.path("from").asInt();
-        int to = change.path("to").asInt();
+    static String text(UpgradeResult change) {
+        int from = change.from();
+        int to = change.to();
         if (to == from) {
             return "the cluster is at feature level "
                     + from
                     + ", the highest that all its nodes support";
         }
         return "the feature level "
-                + (change.path("dryRun").asBoolean() ? "would go" : "went")
+                + (change.dryRun() ? "would go" : "went")
                 + " from "
                 + from
                 + " to "
                 + to
                 + ":\n  "
-                + String.join("\n  ", Json.texts(change.path("brings")))
+                + String.join("\n  ", change.brings())
                 + "\nnodes of older versions cannot join afterwards, and no node can return to one";
     }
 }

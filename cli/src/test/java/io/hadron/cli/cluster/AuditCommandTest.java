@@ -3,7 +3,8 @@ package io.hadron.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.admin.AuditEntry;
-import io.hadron.operations.cluster.ClusterJson;
+import io.hadron.operations.Json;
+import io.hadron.operations.cluster.AuditRow;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,16 +28,14 @@ class AuditCommandTest {
                         "operator",
                         "node 3",
                         "");
-        assertThat(
-                        AuditCommand.TABLE.render(
-                                List.of(ClusterJson.of(recovery), ClusterJson.of(removal))))
+        assertThat(AuditCommand.TABLE.render(List.of(AuditRow.of(recovery), AuditRow.of(removal))))
                 .isEqualTo(
                         """
                         TIME                       BY         ACTION                   WHAT                    REASON
                         2026-03-01T11:22:33Z       operator   forced-recovery          shop/orders/0: node 2   fire
                         2026-03-02T11:22:33.450Z   operator   node-removed-with-loss   node 3                  -
                         """);
-        assertThat(ClusterJson.of(recovery).toString())
+        assertThat(Json.compact(AuditRow.of(recovery)))
                 .isEqualTo(
                         "{\"time\":\"2026-03-01T11:22:33Z\",\"version\":7,\"by\":\"operator\","
                                 + "\"action\":\"forced-recovery\",\"text\":\"shop/orders/0: node 2\","

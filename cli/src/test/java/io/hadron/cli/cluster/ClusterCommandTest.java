@@ -2,19 +2,43 @@ package io.hadron.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.ClusterStatus;
+import io.hadron.operations.cluster.ClusterDetails;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandTest {
+    static ClusterStatus.Node node(int id, Map<String, String> properties) {
+        var details = new ClusterStatus.Details("a:2", "a:3", 8, 9, properties);
+        return new ClusterStatus.Node(
+                Integer.toString(id),
+                "a:1",
+                "r1",
+                "up",
+                "active",
+                77,
+                5_000,
+                4_000,
+                2,
+                3,
+                1,
+                "voter",
+                "1.0",
+                60,
+                details);
+    }
+
     private static String status(String... kafkaAddresses) {
-        ObjectNode status = JsonNodeFactory.instance.objectNode();
-        ArrayNode nodes = status.putArray("nodes");
+        List<ClusterStatus.Node> nodes = new ArrayList<>();
         for (String address : kafkaAddresses) {
-            nodes.addObject().put("id", nodes.size()).put("kafkaAddress", address);
+            nodes.add(node(nodes.size() + 1, Map.of("kafkaAddress", address)));
         }
-        return ClusterCommand.Status.text(status);
+        var groups = new ClusterStatus.Groups(0, 0, 0, 0, List.of());
+        return ClusterCommand.Status.text(
+                ClusterDetails.of(
+                        new ClusterStatus("c", 1, true, "1", List.of("1"), groups, nodes)));
     }
 
     @Test

@@ -2,8 +2,7 @@ package io.hadron.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.client.admin.LevelChange;
-import io.hadron.operations.cluster.ClusterJson;
+import io.hadron.operations.cluster.UpgradeResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class UpgradeCommandTest {
     @Test
     void itSaysWhatItBringsAndWhatItCosts() {
-        LevelChange change = new LevelChange(1, 3, List.of("this", "that"));
-        assertThat(UpgradeCommand.text(ClusterJson.of(change, true)))
+        UpgradeResult change = new UpgradeResult(1, 3, true, List.of("this", "that"));
+        assertThat(UpgradeCommand.text(change))
                 .isEqualTo(
                         """
                         the feature level would go from 1 to 3:
@@ -20,7 +19,7 @@ class UpgradeCommandTest {
                           that
                         nodes of older versions cannot join afterwards, and no node can return to one\
                         """);
-        assertThat(UpgradeCommand.text(ClusterJson.of(new LevelChange(3, 3, List.of()), false)))
+        assertThat(UpgradeCommand.text(new UpgradeResult(3, 3, false, List.of())))
                 .isEqualTo(
                         "the cluster is at feature level 3, the highest that all its nodes support");
     }

@@ -2,12 +2,12 @@ package io.hadron.operations.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.client.admin.SecurityStatus;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.NodeWarnings;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
@@ -15,6 +15,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Peek;
 import io.hadron.operations.data.Starts;
+import io.hadron.proto.WarningCause;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.Supplier;
 
 /**
  * Joins the losses that the metadata keep with the records of {@code _hadron/audit}. The losses
@@ -33,9 +35,10 @@ public final class AuditTrail {
 
     private static final String STREAM = "_hadron/audit";
 
-    private static final Comparator<ObjectNode> BY_TIME = Comparator.comparing(AuditTrail::time);
+    private static final Comparator<AuditRow> BY_TIME = Comparator.comparing(AuditRow::time);
 
     private final Call call;
+    private final Supplier<List<NodeWarnings>> warnings;
     private final int limit;
     private final boolean all;
     private final PriorityQueue<Found> found =
@@ -44,7 +47,7 @@ public final class AuditTrail {
     private boolean cut;
     private boolean mayCreate = true;
 
-    private record Found(long timeMs, long offset, ObjectNode row) {}
+    private record Found(long timeMs, long offset, AuditRow row) {}
 
     /**
      * Prepares one listing.
@@ -52,10 +55,15 @@ public final class AuditTrail {
      * @param all true = also logins, readers, and requests that changed nothing
      */
     public AuditTrail(Call call, int limit, boolean all) {
+        this(call, limit, all, () -> ClientTools.of(call.admin()).causes().warnings());
+    }
+
+    AuditTrail(Call call, int limit, boolean all, Supplier<List<NodeWarnings>> warnings) {
         if (limit < 1) {
             throw OperationFailure.usage("--limit must be at least 1", "hadron cluster audit");
         }
         this.call = call;
+        this.warnings = warnings;
         this.limit = Math.min(limit, MOST);
         this.all = all;
     }
@@ -70,8 +78,8 @@ public final class AuditTrail {
      * Returns the newest entries, the oldest of them first. Creates the stream only for {@code
      * all}.
      */
-    public Report<List<ObjectNode>> newest() {
-        List<ObjectNode> losses = losses(Instant.MIN);
+    public Report<List<AuditRow>> newest() {
+        List<AuditRow> losses = losses(Instant.MIN);
         try {
             if (!(all && mayCreate) && !exists()) {
                 return withoutStream(losses);
@@ -92,14 +100,14 @@ public final class AuditTrail {
      *
      * @param from a time, a duration before now, or {@code first}
      */
-    public Report<List<ObjectNode>> since(String from) {
+    public Report<List<AuditRow>> since(String from) {
         StartAt start = Starts.parse(call, "--from", from);
         if (start instanceof StartAt.Offset || start instanceof StartAt.Latest) {
             throw OperationFailure.usage(
                     "--from takes a time, a duration or first", "hadron cluster audit --from 1h");
         }
         Instant since = start instanceof StartAt.Time(Instant time) ? time : Instant.EPOCH;
-        List<ObjectNode> losses = losses(since);
+        List<AuditRow> losses = losses(since);
         try {
             if (!mayCreate && !exists()) {
                 return withoutStream(losses);
@@ -128,7 +136,7 @@ public final class AuditTrail {
                 .anyMatch(stream -> stream.ref().name().equals("audit"));
     }
 
-    private Report<List<ObjectNode>> withoutStream(List<ObjectNode> losses) {
+    private Report<List<AuditRow>> withoutStream(List<AuditRow> losses) {
         String advice =
                 mayCreate
                         ? "Start it with: hadron cluster audit --all"
@@ -138,17 +146,17 @@ public final class AuditTrail {
     }
 
     /** A stream on a full disk can be read, and would look complete. */
-    private Report<List<ObjectNode>> withBacklogs(Report<List<ObjectNode>> report) {
+    private Report<List<AuditRow>> withBacklogs(Report<List<AuditRow>> report) {
         List<String> causes = new ArrayList<>();
         try {
-            for (SecurityStatus.Node node : call.admin().security().nodes()) {
+            for (NodeWarnings node : warnings.get()) {
                 if (!node.silence().isEmpty()) {
-                    causes.add("node " + node.id() + " does not answer");
+                    causes.add("node " + node.node() + " does not answer");
                 }
                 node.warnings().stream()
-                        .filter(warning -> warning.text().startsWith(STREAM))
-                        .forEach(
-                                warning -> causes.add("node " + node.id() + ": " + warning.text()));
+                        .filter(warning -> warning.cause() == WarningCause.AUDIT_UNWRITTEN)
+                        .forEach(warning ->
+                                causes.add("node " + node.node() + ": " + warning.text()));
             }
         } catch (HadronException e) {
             causes.add(e.fault().message());
@@ -160,10 +168,10 @@ public final class AuditTrail {
                         + ". See: hadron doctor");
     }
 
-    private List<ObjectNode> losses(Instant since) {
+    private List<AuditRow> losses(Instant since) {
         return call.admin().audit(limit).stream()
                 .filter(entry -> !entry.time().isBefore(since))
-                .map(ClusterJson::of)
+                .map(AuditRow::of)
                 .toList();
     }
 
@@ -185,13 +193,9 @@ public final class AuditTrail {
     }
 
     private void add(Message record) {
-        JsonNode data = data(record);
-        String result = data.path("result").asText();
-        boolean routine =
-                result.equals("UNCHANGED")
-                        || (result.equals("OK") && !data.path("type").asText().equals("change"));
-        if (all || !routine) {
-            found.add(new Found(record.timestamp(), record.offset(), row(data)));
+        AuditRow row = AuditRow.of(data(record));
+        if (all || !row.isRoutine()) {
+            found.add(new Found(record.timestamp(), record.offset(), row));
             keep(limit);
         }
     }
@@ -204,9 +208,9 @@ public final class AuditTrail {
     }
 
     /** Records of the stream never displace a loss. */
-    private Report<List<ObjectNode>> report(List<ObjectNode> losses) {
+    private Report<List<AuditRow>> report(List<AuditRow> losses) {
         keep(limit - losses.size());
-        List<ObjectNode> rows = new ArrayList<>(losses);
+        List<AuditRow> rows = new ArrayList<>(losses);
         while (!found.isEmpty()) {
             rows.add(found.remove().row());
         }
@@ -221,42 +225,6 @@ public final class AuditTrail {
                                 + " --count N");
     }
 
-    /** A row has the fields of a loss, and then those of the record. */
-    private static ObjectNode row(JsonNode data) {
-        String result = data.path("result").asText();
-        String detail = data.path("detail").asText();
-        long count = data.path("count").asLong();
-        String text =
-                data.path("type").asText().equals("gap")
-                        ? "records of node " + data.path("node").asText()
-                        : data.path("method").asText()
-                                + " "
-                                + brief(Json.texts(data.path("objects")));
-        ObjectNode row =
-                Json.object()
-                        .put("time", data.path("time").asText())
-                        .put("version", 0)
-                        .put("by", data.path("caller").asText())
-                        .put("action", data.path("type").asText())
-                        .put(
-                                "text",
-                                (text.strip() + (count > 1 ? " (" + count + " times)" : ""))
-                                        .strip())
-                        .put(
-                                "reason",
-                                result.equals("OK")
-                                        ? detail
-                                        : result + (detail.isEmpty() ? "" : ": " + detail));
-        data.properties().forEach(field -> row.putIfAbsent(field.getKey(), field.getValue()));
-        return row;
-    }
-
-    private static String brief(List<String> objects) {
-        return objects.size() <= 2
-                ? String.join(", ", objects)
-                : objects.getFirst() + " and " + (objects.size() - 1) + " more";
-    }
-
     private static JsonNode data(Message record) {
         try {
             return Json.parse(
@@ -268,9 +236,5 @@ public final class AuditTrail {
                     "look at it with: hadron peek " + STREAM + " --from " + record.offset(),
                     e);
         }
-    }
-
-    private static Instant time(ObjectNode row) {
-        return Instant.parse(row.path("time").asText());
     }
 }

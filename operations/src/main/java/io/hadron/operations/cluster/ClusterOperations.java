@@ -1,11 +1,9 @@
 package io.hadron.operations.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.LevelChange;
 import io.hadron.client.admin.Recovery;
 import io.hadron.operations.Call;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
@@ -20,12 +18,12 @@ public final class ClusterOperations {
 
     private ClusterOperations() {}
 
-    public static ObjectNode status(Call call) {
-        return ClusterJson.of(call.admin().status());
+    public static ClusterDetails status(Call call) {
+        return ClusterDetails.of(call.admin().status());
     }
 
     /** Announces maintenance for a duration, or ends it. */
-    public static ObjectNode maintenance(
+    public static MaintenanceResult maintenance(
             Call call, @Nullable Duration duration, boolean end, String reason) {
         if (end == (duration != null) || Duration.ZERO.equals(duration)) {
             throw OperationFailure.usage(
@@ -35,13 +33,13 @@ public final class ClusterOperations {
         Instant until =
                 call.admin()
                         .announceMaintenance(duration == null ? Duration.ZERO : duration, reason);
-        return Json.object().put("maintenanceUntil", end ? "" : until.toString());
+        return new MaintenanceResult(end ? "" : until.toString());
     }
 
     /** Starts one round of moves. */
-    public static ObjectNode rebalance(Call call) {
+    public static RebalanceResult rebalance(Call call) {
         int moves = startMoves(call);
-        return rebalanced(moves, moves == 0);
+        return new RebalanceResult(moves, moves == 0);
     }
 
     /**
@@ -49,7 +47,7 @@ public final class ClusterOperations {
      *
      * @param progress receives the number of moves so far
      */
-    public static ObjectNode rebalanceAndWait(Call call, IntConsumer progress)
+    public static RebalanceResult rebalanceAndWait(Call call, IntConsumer progress)
             throws InterruptedException {
         int moves = startMoves(call);
         int sum = moves;
@@ -59,7 +57,7 @@ public final class ClusterOperations {
             sum += moves;
             progress.accept(sum);
         }
-        return rebalanced(sum, true);
+        return new RebalanceResult(sum, true);
     }
 
     private static int startMoves(Call call) {
@@ -70,22 +68,19 @@ public final class ClusterOperations {
         return moves;
     }
 
-    private static ObjectNode rebalanced(int changes, boolean done) {
-        return Json.object().put("changes", changes).put("done", done);
-    }
-
     /**
      * Raises the feature level.
      *
      * @param confirm receives the planned change, and throws to prevent it
      */
-    public static ObjectNode upgrade(Call call, boolean dryRun, Consumer<ObjectNode> confirm) {
+    public static UpgradeResult upgrade(
+            Call call, boolean dryRun, Consumer<UpgradeResult> confirm) {
         LevelChange change = ask(call, true);
         if (!dryRun && change.to() > change.from()) {
-            confirm.accept(ClusterJson.of(change, true));
+            confirm.accept(UpgradeResult.of(change, true));
             change = ask(call, false);
         }
-        return ClusterJson.of(change, dryRun);
+        return UpgradeResult.of(change, dryRun);
     }
 
     private static LevelChange ask(Call call, boolean dryRun) {
@@ -106,7 +101,7 @@ public final class ClusterOperations {
      *
      * @param confirm runs before records are given up, and throws to prevent that
      */
-    public static ObjectNode recover(
+    public static RecoveredPartition recover(
             Call call,
             Partition partition,
             String leader,
@@ -120,12 +115,7 @@ public final class ClusterOperations {
         Recovery recovery =
                 call.admin()
                         .recover(partition.stream(), partition.index(), leader, acceptLoss, reason);
-        ObjectNode result =
-                Json.object()
-                        .put("partition", partition.toString())
-                        .put("leader", leader)
-                        .put("term", recovery.term());
-        ClusterJson.texts(result.putArray("lost"), recovery.lost());
-        return result;
+        return new RecoveredPartition(
+                partition.toString(), leader, recovery.term(), recovery.lost());
     }
 }

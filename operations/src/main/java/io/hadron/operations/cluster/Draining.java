@@ -1,6 +1,5 @@
 package io.hadron.operations.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.operations.Call;
@@ -39,8 +38,8 @@ public final class Draining {
     }
 
     /** Returns the node as it was at the start. */
-    public ObjectNode started() {
-        return json(first);
+    public DrainingNode started() {
+        return DrainingNode.of(first);
     }
 
     /** Returns the number of replicas and leaders to move. */
@@ -54,7 +53,7 @@ public final class Draining {
      * @param progress receives a text on the remaining work, and the finished part of {@link
      *     #total}
      */
-    public ObjectNode await(Duration timeout, ObjLongConsumer<String> progress)
+    public DrainingNode await(Duration timeout, ObjLongConsumer<String> progress)
             throws InterruptedException {
         ClusterStatus.Node now = Nodes.find(call, id);
         long begun = System.nanoTime();
@@ -74,7 +73,7 @@ public final class Draining {
             if (now.leaders() == 0 && time - moved > AT_REST.toNanos()) {
                 // The cluster controller may pause just as long between two plans.
                 if (call.admin().rebalance() == 0) {
-                    return json(now);
+                    return DrainingNode.of(now);
                 }
                 moved = time;
             }
@@ -83,11 +82,7 @@ public final class Draining {
             }
             Thread.sleep(PAUSE_MS);
         }
-        return json(now);
-    }
-
-    private static ObjectNode json(ClusterStatus.Node node) {
-        return ClusterJson.of(node).put("empty", node.replicas() == 0 && node.leaders() == 0);
+        return DrainingNode.of(now);
     }
 
     static boolean isCopying(ClusterStatus status) {

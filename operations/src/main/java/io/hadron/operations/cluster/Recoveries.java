@@ -1,6 +1,5 @@
 package io.hadron.operations.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeGroup;
@@ -8,9 +7,9 @@ import io.hadron.client.admin.NodeRole;
 import io.hadron.client.admin.Recovery;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
+import io.hadron.operations.cluster.RecoveryRow.State;
 import io.hadron.proto.TransactionIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -134,35 +133,31 @@ public final class Recoveries {
     }
 
     /** Returns the partitions, each with its expected result. */
-    public List<ObjectNode> foretold() {
-        List<ObjectNode> rows = new ArrayList<>();
+    public List<RecoveryRow> foretold() {
+        List<RecoveryRow> rows = new ArrayList<>();
         wanted.forEach((partition, problem) ->
-                rows.add(row(partition, problem.isEmpty() ? "recoverable" : "refused", problem)));
+                rows.add(
+                        row(
+                                partition,
+                                problem.isEmpty() ? State.RECOVERABLE : State.REFUSED,
+                                problem)));
         rows.addAll(left());
         return rows;
     }
 
-    private List<ObjectNode> left() {
-        List<ObjectNode> rows = new ArrayList<>();
-        left.forEach((partition, problem) -> rows.add(row(partition, "undecided", problem)));
+    private List<RecoveryRow> left() {
+        List<RecoveryRow> rows = new ArrayList<>();
+        left.forEach((partition, problem) -> rows.add(row(partition, State.UNDECIDED, problem)));
         return rows;
     }
 
-    private ObjectNode row(Partition partition, String state, String problem) {
-        ObjectNode row =
-                Json.object()
-                        .put("partition", partition.toString())
-                        .put("leader", leader)
-                        .put("state", state)
-                        .putNull("term")
-                        .put("problem", problem);
-        row.putArray("lost");
-        return row;
+    private RecoveryRow row(Partition partition, State state, String problem) {
+        return new RecoveryRow(partition.toString(), leader, state, null, problem, List.of());
     }
 
     /** Answers a caller who has not accepted the loss. Changes nothing. */
-    public Report<List<ObjectNode>> foretell() {
-        List<ObjectNode> rows = foretold();
+    public Report<List<RecoveryRow>> foretell() {
+        List<RecoveryRow> rows = foretold();
         if (wanted.isEmpty()) {
             return nothing(rows);
         }
@@ -174,7 +169,7 @@ public final class Recoveries {
                                 "Start the other nodes again, or give up their records with --accept-loss."));
     }
 
-    private Report<List<ObjectNode>> nothing(List<ObjectNode> rows) {
+    private Report<List<RecoveryRow>> nothing(List<RecoveryRow> rows) {
         return Report.of(rows, List.of("no partition needs a recovery from node " + leader))
                 .withShortfallIf(!left.isEmpty(), FailureKind.FAILED);
     }
@@ -184,15 +179,15 @@ public final class Recoveries {
      *
      * @param progress receives the number of finished partitions
      */
-    public Report<List<ObjectNode>> run(String reason, IntConsumer progress) {
-        List<ObjectNode> rows = new ArrayList<>();
+    public Report<List<RecoveryRow>> run(String reason, IntConsumer progress) {
+        List<RecoveryRow> rows = new ArrayList<>();
         int recovered = 0;
         for (Map.Entry<Partition, String> each : wanted.entrySet()) {
-            ObjectNode row =
+            RecoveryRow row =
                     each.getValue().isEmpty()
                             ? recover(each.getKey(), reason)
-                            : row(each.getKey(), "failed", each.getValue());
-            recovered += row.path("state").asText().equals("recovered") ? 1 : 0;
+                            : row(each.getKey(), State.FAILED, each.getValue());
+            recovered += row.state() == State.RECOVERED ? 1 : 0;
             rows.add(row);
             progress.accept(rows.size());
         }
@@ -205,11 +200,13 @@ public final class Recoveries {
     }
 
     /** Names each kind of loss once. The rows have them by partition. */
-    private static List<String> notes(List<ObjectNode> rows, int recovered) {
+    private static List<String> notes(List<RecoveryRow> rows, int recovered) {
         Stream<String> losses =
                 rows.stream()
-                        .flatMap(row -> Json.texts(row.path("lost")).stream())
-                        .map(loss -> "warning: " + loss.substring(loss.indexOf(": ") + 2))
+                        .flatMap(row ->
+                                row.lost().stream()
+                                        .map(loss -> loss.replace(row.partition() + ": ", "")))
+                        .map(loss -> "warning: " + loss)
                         .distinct();
         return Stream.concat(
                         losses,
@@ -217,16 +214,20 @@ public final class Recoveries {
                 .toList();
     }
 
-    private ObjectNode recover(Partition partition, String reason) {
+    private RecoveryRow recover(Partition partition, String reason) {
         try {
             Recovery recovery =
                     call.admin()
                             .recover(partition.stream(), partition.index(), leader, true, reason);
-            ObjectNode row = row(partition, "recovered", "").put("term", recovery.term());
-            ClusterJson.texts(row.putArray("lost"), recovery.lost());
-            return row;
+            return new RecoveryRow(
+                    partition.toString(),
+                    leader,
+                    State.RECOVERED,
+                    recovery.term(),
+                    "",
+                    recovery.lost());
         } catch (HadronException e) {
-            return row(partition, "failed", String.valueOf(e.getMessage()));
+            return row(partition, State.FAILED, String.valueOf(e.getMessage()));
         }
     }
 }

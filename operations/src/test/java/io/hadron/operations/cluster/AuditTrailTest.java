@@ -2,13 +2,16 @@ package io.hadron.operations.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.AuditEntry;
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.client.admin.SecurityStatus;
+import io.hadron.client.internal.admin.NodeWarnings;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
 import io.hadron.operations.LocalCall;
+import io.hadron.proto.WarningCause;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
@@ -27,12 +30,12 @@ class AuditTrailTest {
             Call call = replacing(Call.class, local, "admin", afterDisaster(local.admin()));
 
             var newest = new AuditTrail(call, 5, false).newest();
-            assertThat(newest.json()).containsExactly(ClusterJson.of(LOSS));
+            assertThat(newest.json()).containsExactly(AuditRow.of(LOSS));
             assertThat(newest.notes()).singleElement().asString().contains("has no leader");
             assertThat(newest.shortfall()).isNull();
 
             var since = new AuditTrail(call, 5, false).since("first");
-            assertThat(since.json()).containsExactly(ClusterJson.of(LOSS));
+            assertThat(since.json()).containsExactly(AuditRow.of(LOSS));
             assertThat(since.shortfall()).isEqualTo(FailureKind.UNAVAILABLE);
         }
     }
@@ -57,22 +60,30 @@ class AuditTrailTest {
     void recordsThatWaitOnANodeAreMentioned() {
         try (LocalCall local = LocalCall.start()) {
             assertThat(new AuditTrail(local, 5, false).since("1h").notes()).isEmpty();
-            var warning = new SecurityStatus.Warning("_hadron/audit cannot be written", "");
-            var node =
-                    new SecurityStatus.Node("2", "open", "", false, List.of(warning), List.of(), 0);
-            var status = new SecurityStatus(true, false, List.of(node), true, List.of(), 0);
-            Call call =
-                    replacing(
-                            Call.class,
-                            local,
-                            "admin",
-                            replacing(Admin.class, local.admin(), "security", status));
+            var warning =
+                    new NodeWarnings.Warning(WarningCause.AUDIT_UNWRITTEN, "", "reworded", "");
+            var nodes = List.of(new NodeWarnings("2", "", List.of(warning)));
 
-            assertThat(new AuditTrail(call, 5, false).since("1h").notes())
+            assertThat(new AuditTrail(local, 5, false, () -> nodes).since("1h").notes())
                     .singleElement()
                     .asString()
                     .contains("may be missing: node 2");
         }
+    }
+
+    @Test
+    void aRowKeepsAllFieldsOfItsRecordAlsoThoseOfANewerNode() throws Exception {
+        String time = "'time':'2026-03-01T11:22:33.450Z',";
+        String fields =
+                "'type':'refusal','caller':'token:ci','address':'a:1','client':'','method':'APPLY','objects':['a','b','c'],'result':'FORBIDDEN','detail':'no','count':2,'summary':true,'order':'apply','person':'ann','trace':[1]}";
+        JsonNode stored = Json.parse(("{'node':'2'," + time + fields).replace('\'', '"'));
+
+        assertThat(Json.compact(AuditRow.of(stored)).replace('"', '\''))
+                .isEqualTo(
+                        "{"
+                                + time
+                                + "'version':0,'by':'token:ci','action':'refusal','text':'APPLY a and 2 more (2 times)','reason':'FORBIDDEN: no','node':'2',"
+                                + fields);
     }
 
     private static Admin afterDisaster(Admin real) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
 import io.hadron.operations.LocalCall;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -20,7 +21,7 @@ class NodeOperationsTest {
     void modeAndPlaceShowInTheDescription() {
         NodeOperations.setMode(call, "1", NodeMode.CORDONED);
         NodeOperations.place(call, "1", "west", null);
-        JsonNode node = NodeOperations.describe(call, "1", 1);
+        JsonNode node = Json.tree(NodeOperations.describe(call, "1", 1));
         assertThat(node.path("mode").asText()).isEqualTo("cordoned");
         assertThat(node.at("/properties/zone").asText()).isEqualTo("west");
         assertThat(node.at("/groups/leaders")).hasSize(1);
@@ -29,7 +30,7 @@ class NodeOperationsTest {
     @Test
     void aRecoveryWithoutAcceptedLossOnlyShowsItsPartitions() {
         var report = new Recoveries(call, "1", Set.of(new Partition(ORDERS, 0))).foretell();
-        assertThat(report.json().getFirst().path("state").asText()).isEqualTo("refused");
+        assertThat(report.json().getFirst().state()).hasToString("refused");
         assertThat(report.shortfall()).isEqualTo(FailureKind.CONFLICT);
     }
 }

@@ -1,16 +1,24 @@
 package io.hadron.gateway.admin;
 
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.cluster.AuditRow;
 import io.hadron.operations.cluster.AuditTrail;
+import io.hadron.operations.cluster.ClusterDetails;
 import io.hadron.operations.cluster.ClusterOperations;
+import io.hadron.operations.cluster.MaintenanceResult;
 import io.hadron.operations.cluster.Partition;
+import io.hadron.operations.cluster.RebalanceResult;
+import io.hadron.operations.cluster.RecoveredPartition;
 import io.hadron.operations.cluster.Recoveries;
+import io.hadron.operations.cluster.RecoveryRow;
 import io.hadron.operations.cluster.Securing;
+import io.hadron.operations.cluster.SecurityReport;
+import io.hadron.operations.cluster.UpgradeResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -53,66 +61,75 @@ final class ClusterRoutes {
         return List.of(
                 Route.get("/cluster", "Show the cluster's readiness, leader, nodes and problems.")
                         .command("cluster status")
-                        .handle(request -> Answer.json(ClusterOperations.status(request))),
+                        .answers(
+                                ClusterDetails.class,
+                                request -> HttpAnswer.json(ClusterOperations.status(request))),
                 Route.get("/cluster/audit", "List changes, refusals, and possible losses of data.")
                         .command("cluster audit")
                         .params(LIMIT, FROM, ALL)
                         .listing()
-                        .handle(ClusterRoutes::audit),
+                        .answersList(AuditRow.class, ClusterRoutes::audit),
                 Route.get("/cluster/secure", "Show each node's security mode, and the next step.")
                         .command("cluster secure")
                         .listing()
-                        .handle(request -> Answer.json(Securing.status(request))),
+                        .answers(
+                                SecurityReport.class,
+                                request -> HttpAnswer.json(Securing.status(request))),
                 Route.post("/cluster/secure", "Let nodes start in weaker modes again.")
                         .command("cluster secure")
                         .params(UNDO)
-                        .handle(ClusterRoutes::undo),
+                        .answers(SecurityReport.class, ClusterRoutes::undo),
                 Route.post("/cluster/rebalance", "Start to spread replicas and leaders evenly.")
                         .command("cluster rebalance")
-                        .handle(request -> Answer.json(ClusterOperations.rebalance(request))),
+                        .answers(
+                                RebalanceResult.class,
+                                request -> HttpAnswer.json(ClusterOperations.rebalance(request))),
                 Route.post("/cluster/maintenance", "Keep healing from giving up absent nodes.")
                         .command("cluster maintenance")
                         .params(FOR, END, REASON)
-                        .handle(ClusterRoutes::maintenance),
+                        .answers(MaintenanceResult.class, ClusterRoutes::maintenance),
                 Route.post("/cluster/upgrade", "Raise the feature level permanently.")
                         .command("cluster upgrade")
                         .params(DRY_RUN)
-                        .handle(ClusterRoutes::upgrade),
+                        .answers(UpgradeResult.class, ClusterRoutes::upgrade),
                 Route.post("/cluster/recover", "Restore partitions that have lost their majority.")
                         .command("cluster recover")
                         .params(PARTITION, ALL_LOST, LEADER, ACCEPT_LOSS, REASON)
-                        .handle(ClusterRoutes::recover));
+                        .answersOneOrList(
+                                RecoveredPartition.class,
+                                RecoveryRow.class,
+                                ClusterRoutes::recover));
     }
 
-    private static Answer audit(Request request) {
+    private static HttpAnswer<List<AuditRow>> audit(Request request) {
         String from = request.find(FROM);
         int limit =
                 Objects.requireNonNullElse(
                         request.find(LIMIT), from == null ? NEWEST : AuditTrail.MOST);
         AuditTrail trail = new AuditTrail(request, limit, request.get(ALL)).withoutCreating();
-        return Answer.report(from == null ? trail.newest() : trail.since(from));
+        return HttpAnswer.report(from == null ? trail.newest() : trail.since(from));
     }
 
-    private static Answer maintenance(Request request) {
-        return Answer.json(
+    private static HttpAnswer<MaintenanceResult> maintenance(Request request) {
+        return HttpAnswer.json(
                 ClusterOperations.maintenance(
                         request, request.find(FOR), request.get(END), request.get(REASON)));
     }
 
-    private static Answer undo(Request request) {
+    private static HttpAnswer<SecurityReport> undo(Request request) {
         if (!request.get(UNDO)) {
             throw OperationFailure.usage(
                     "only the settings of its nodes secure a cluster",
                     "GET /api/v1/cluster/secure names the next step.");
         }
-        return Answer.json(Securing.undo(request));
+        return HttpAnswer.json(Securing.undo(request));
     }
 
-    private static Answer upgrade(Request request) {
-        return Answer.json(ClusterOperations.upgrade(request, request.get(DRY_RUN), _ -> {}));
+    private static HttpAnswer<UpgradeResult> upgrade(Request request) {
+        return HttpAnswer.json(ClusterOperations.upgrade(request, request.get(DRY_RUN), _ -> {}));
     }
 
-    private static Answer recover(Request request) {
+    private static HttpAnswer<Object> recover(Request request) {
         Set<Partition> named =
                 Partition.parse(
                         request.all(PARTITION),
@@ -125,11 +142,12 @@ final class ClusterRoutes {
         String reason = request.get(REASON);
         boolean accepted = request.get(ACCEPT_LOSS);
         if (named.size() == 1) {
-            return Answer.json(
+            return HttpAnswer.json(
                     ClusterOperations.recover(
                             request, named.iterator().next(), leader, accepted, reason, () -> {}));
         }
         Recoveries recoveries = new Recoveries(request, leader, named);
-        return Answer.report(accepted ? recoveries.run(reason, _ -> {}) : recoveries.foretell());
+        return HttpAnswer.report(
+                accepted ? recoveries.run(reason, _ -> {}) : recoveries.foretell());
     }
 }
