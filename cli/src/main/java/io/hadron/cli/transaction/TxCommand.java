@@ -1,14 +1,13 @@
 package io.hadron.cli.transaction;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.transaction.TransactionOperations;
+import io.hadron.operations.transaction.TransactionRow;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -24,15 +23,15 @@ import picocli.CommandLine.Parameters;
             TxCommand.OutcomeOfTransaction.class
         })
 public final class TxCommand {
-    private static final Table TABLE =
-            new Table(
-                    Column.text("ID", "id"),
-                    Column.text("STATE", "state"),
-                    Column.millis("AGE", "ageMs"),
-                    Column.text("CLIENT", "client"),
-                    Column.number("RECORDS", "records"),
-                    Column.number("ACKS", "acks"),
-                    Column.text("WAITS FOR", "waitsFor"));
+    private static final Table<TransactionRow> TABLE =
+            new Table<>(
+                    Column.text("ID", TransactionRow::id),
+                    Column.text("STATE", TransactionRow::state),
+                    Column.millis("AGE", TransactionRow::ageMs),
+                    Column.text("CLIENT", TransactionRow::client),
+                    Column.number("RECORDS", TransactionRow::records),
+                    Column.number("ACKS", TransactionRow::acks),
+                    Column.text("WAITS FOR", TransactionRow::waitsFor));
 
     private TxCommand() {}
 
@@ -76,10 +75,7 @@ public final class TxCommand {
             session.output()
                     .object(
                             TransactionOperations.abort(session, id),
-                            node ->
-                                    "Transaction "
-                                            + node.path("id").asText()
-                                            + " is rolled back.\n");
+                            tx -> "Transaction " + tx.id() + " is rolled back.\n");
             return ExitCode.OK;
         }
     }
@@ -100,37 +96,30 @@ public final class TxCommand {
         @Override
         protected int run(Session session) {
             session.output()
-                    .object(
-                            TransactionOperations.outcome(session, id),
-                            node -> node.path("outcome").asText() + "\n");
+                    .object(TransactionOperations.outcome(session, id), tx -> tx.outcome() + "\n");
             return ExitCode.OK;
         }
     }
 
-    private static String text(ObjectNode node) {
-        String client = node.path("client").asText();
-        String waitsFor = node.path("waitsFor").asText();
-        List<String> participants = Json.texts(node.path("participants"));
-        String head =
-                "Transaction "
-                        + node.path("id").asText()
-                        + ": "
-                        + node.path("state").asText()
-                        + "\n";
+    private static String text(TransactionRow tx) {
+        String client = tx.client();
+        String waitsFor = tx.waitsFor();
+        List<String> participants = tx.participants();
+        String head = "Transaction " + tx.id() + ": " + tx.state() + "\n";
         if (waitsFor.isEmpty()) {
             return head;
         }
         return head
                 + "  age:          "
-                + Figures.age(node.path("ageMs").asLong())
+                + Figures.age(tx.ageMs())
                 + "\n  client:       "
                 + (client.isEmpty()
                         ? "unknown"
                         : client
                                 + ", "
-                                + Figures.count(node.path("records").asLong())
+                                + Figures.count(tx.records())
                                 + " records, "
-                                + Figures.count(node.path("acks").asLong())
+                                + Figures.count(tx.acks())
                                 + " acks")
                 + "\n  participants: "
                 + (participants.isEmpty() ? "none" : String.join(", ", participants))

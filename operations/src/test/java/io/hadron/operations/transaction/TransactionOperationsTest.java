@@ -23,7 +23,6 @@ class TransactionOperationsTest {
                 catchThrowableOfType(
                         HadronException.class, () -> TransactionOperations.abort(call, id));
         assertThat(FailureKind.of(refusal)).isEqualTo(FailureKind.CONFLICT);
-        assertThat(TransactionOperations.outcome(call, id).path("outcome").asText())
-                .isEqualTo("COMMITTED");
+        assertThat(TransactionOperations.outcome(call, id).outcome().name()).isEqualTo("COMMITTED");
     }
 }

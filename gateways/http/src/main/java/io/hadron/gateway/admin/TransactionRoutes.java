@@ -1,10 +1,11 @@
 package io.hadron.gateway.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Call;
+import io.hadron.operations.transaction.EndedTransaction;
 import io.hadron.operations.transaction.TransactionOperations;
+import io.hadron.operations.transaction.TransactionRow;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -19,19 +20,21 @@ final class TransactionRoutes {
                 Route.get("/transactions", "List the unfinished transactions, oldest first.")
                         .command("tx list")
                         .listing()
-                        .handle(request -> Answer.report(TransactionOperations.list(request))),
+                        .answersList(
+                                TransactionRow.class,
+                                request -> HttpAnswer.report(TransactionOperations.list(request))),
                 Route.get(ONE, "Show a transaction, and the cause of its wait.")
                         .command("tx describe")
-                        .handle(ofId(TransactionOperations::describe)),
+                        .answers(TransactionRow.class, ofId(TransactionOperations::describe)),
                 Route.post(ONE + "/abort", "Roll back an open transaction.")
                         .command("tx abort")
-                        .handle(ofId(TransactionOperations::abort)),
+                        .answers(EndedTransaction.class, ofId(TransactionOperations::abort)),
                 Route.post(ONE + "/outcome", "Get the outcome. An open transaction is rolled back.")
                         .command("tx outcome")
-                        .handle(ofId(TransactionOperations::outcome)));
+                        .answers(EndedTransaction.class, ofId(TransactionOperations::outcome)));
     }
 
-    private static Route.Handler ofId(BiFunction<Call, String, ObjectNode> operation) {
-        return request -> Answer.json(operation.apply(request, request.path("id")));
+    private static <T> Route.Answering<T> ofId(BiFunction<Call, String, T> operation) {
+        return request -> HttpAnswer.json(operation.apply(request, request.path("id")));
     }
 }
