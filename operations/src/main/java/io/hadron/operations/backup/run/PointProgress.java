@@ -76,13 +76,7 @@ final class PointProgress {
                                                         && wanted.contains(owner(row).toString())))
                         .toList();
         warnings =
-                Stream.concat(
-                                warnings.stream(),
-                                more.warnings().stream()
-                                        .filter(warning ->
-                                                wanted.stream()
-                                                        .anyMatch(ref ->
-                                                                warning.startsWith(ref + " "))))
+                Stream.concat(warnings.stream(), more.warningsAbout(wanted).stream())
                         .distinct()
                         .toList();
         return Stream.concat(reading.answers().stream(), more.answers().stream()).toList();
