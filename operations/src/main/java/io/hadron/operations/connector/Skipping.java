@@ -8,20 +8,21 @@ import io.hadron.core.model.WorkSpec;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.StoredTexts;
 import io.hadron.operations.work.Document;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The order that lets a source pass one bad record. */
 public final class Skipping {
-    private static final Pattern ADVICE =
-            Pattern.compile("connector skip \\S+ --record (" + Skips.MARK + ")");
 
     private Skipping() {}
 
-    /** The end of the error of a bad record. Commands and the console find the mark in it. */
+    /**
+     * The end of the error of a bad record. It is stored, and {@link StoredTexts} finds the mark in
+     * it.
+     */
     public static String advice(Document connector, String mark) {
         return "To go on without this record, run hadron connector skip "
                 + connector.namespace()
@@ -40,7 +41,12 @@ public final class Skipping {
      */
     public static ConnectorRow skip(Call call, Document connector, String mark, String deadLetter) {
         requireSource(connector);
-        List<String> shown = marks(ConnectorOperations.status(call, connector));
+        ConnectorRow status = ConnectorOperations.status(call, connector);
+        List<String> shown =
+                badRecords(status.tasks(), status.error(), status.note())
+                        .map(StoredTexts.BadRecord::mark)
+                        .distinct()
+                        .toList();
         if (mark.isEmpty() ? shown.size() != 1 : !mark.matches(Skips.MARK)) {
             throw OperationFailure.usage(
                     !mark.isEmpty()
@@ -71,16 +77,10 @@ public final class Skipping {
         return ConnectorOperations.describe(call, connector.ref(), moved);
     }
 
-    /** Workers store an error as text, so only the text has the mark. */
-    private static List<String> marks(ConnectorRow status) {
-        return Stream.concat(
-                        Stream.of(status.error(), status.waitsFor(), status.note()),
-                        status.tasks().stream().map(ConnectorTask::error))
-                .filter(Objects::nonNull)
-                .flatMap(text -> ADVICE.matcher(text).results())
-                .map(found -> found.group(1))
-                .distinct()
-                .toList();
+    static Stream<StoredTexts.BadRecord> badRecords(
+            List<ConnectorTask> tasks, @Nullable String error, @Nullable String note) {
+        return Stream.concat(tasks.stream().map(ConnectorTask::error), Stream.of(error, note))
+                .flatMap(text -> Stream.ofNullable(StoredTexts.badRecord(text)));
     }
 
     private static void requireSource(Document connector) {

@@ -13,6 +13,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
+import io.hadron.proto.FailureCause;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -252,7 +253,7 @@ public record InstanceOrders(Call call, String name) {
         try {
             return order.get();
         } catch (HadronException.Conflict e) {
-            throw e.fault().message().contains(": revision ")
+            throw e.why() == FailureCause.UNFIT_REVISION
                     ? HadronException.of(e.fault().withAdvice(advice))
                     : e;
         }

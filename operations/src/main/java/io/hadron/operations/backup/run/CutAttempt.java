@@ -10,6 +10,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Coverage;
 import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.proto.FailureCause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,9 +157,10 @@ final class CutAttempt {
         throw switch (flaw) {
             case Cut.Flaw.SchemaChanged() ->
                     new OperationFailure(
-                            FailureKind.UNAVAILABLE,
-                            SCHEMA_CHANGED,
-                            "repeat the command when the documents rest for a few seconds");
+                                    FailureKind.UNAVAILABLE,
+                                    SCHEMA_CHANGED,
+                                    "repeat the command when the documents rest for a few seconds")
+                            .because(FailureCause.SCHEMA_CHANGED, "");
             case Cut.Flaw.TermChanged(long group) -> spoiled(name(group) + " has got a new leader");
             case Cut.Flaw.CompactedBeyond(long group) ->
                     Culprits.blame(

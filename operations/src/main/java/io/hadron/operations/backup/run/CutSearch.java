@@ -10,6 +10,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.inspect.StatusLines;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -87,7 +88,7 @@ final class CutSearch {
                 pause(CutAttempt.spoiled(e.fault().message()), e.code() == ErrorCode.TIMEOUT);
             } catch (OperationFailure e) {
                 if (e.kind() == FailureKind.UNAVAILABLE) {
-                    pause(e, !e.text().equals(CutAttempt.SCHEMA_CHANGED));
+                    pause(e, e.why() != FailureCause.SCHEMA_CHANGED);
                 } else if (!leavesOutBlamed(e)) {
                     throw e;
                 }
