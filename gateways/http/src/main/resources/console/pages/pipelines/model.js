@@ -143,7 +143,7 @@ export const answeredAt = (instance) => Date.parse(instance.started) + instance.
 
 /** @param {Instance} instance */
 export const canOnlyBeCancelled = (instance) =>
-  instance.timeline.some((step) => step.kind === 'PARKED' && step.text.endsWith('can only be cancelled'));
+  instance.timeline.some((step) => step.kind === 'PARKED' && step.cause === 'EVENT_NOT_KEPT');
 
 /** @param {StageRun} stage a waiting one */
 export const awaited = ({ awaits }) => (awaits.length > 0 ? `waits for ${visible(awaits.join(' or '))}` : 'sleeps');

@@ -23,7 +23,6 @@ import { badge, Cause, stateColumn, textCell, workerLinks } from './parts.js';
  *   & Record<'source' | 'sink' | 'stage' | 'input' | 'output' | 'lastProgress', string | null>} Connector
  */
 
-const BAD_RECORD = /(.*) To go on without this record, .*? --record (\w{16})/;
 const WITHOUT_POSITION = ['tcp', 'udp', 'outbox', 'sqs', 'rabbitmq'];
 
 /** @type {import('../../kit/table.js').Column<Task>[]} */
@@ -88,9 +87,7 @@ function Details({ source, records, lag, parked, skipped, throttledMs, lastProgr
 function Orders({ connector }) {
   const [to, setTo] = useState('first');
   const [deadLetter, setDeadLetter] = useState('');
-  const { state, source, stage, parked } = connector;
-  const bad = [...connector.tasks.map((task) => task.error), connector.error, connector.note]
-    .map((text) => BAD_RECORD.exec(text ?? '')).find(Boolean);
+  const { state, source, stage, parked, badRecord: bad } = connector;
   const name = fullName(connector);
   const right = need('connectors', name);
 
@@ -112,9 +109,9 @@ function Orders({ connector }) {
   const toggle = state === 'PAUSED' ? { ...order('Resume'), icon: 'play' } : { ...order('Pause'), icon: 'pause' };
   return html`
     ${bad && html`
-      <${Action} ...${order('Skip', [`--record=${bad[2]}`, ...(deadLetter ? [`--dead-letter=${deadLetter}`] : [])],
-        { record: bad[2], deadLetter })} key=${bad[2]} title="Skip one record of ${name}?">
-        <p>${bad[1]}</p>
+      <${Action} ...${order('Skip', [`--record=${bad.mark}`, ...(deadLetter ? [`--dead-letter=${deadLetter}`] : [])],
+        { record: bad.mark, deadLetter })} key=${bad.mark} title="Skip one record of ${name}?">
+        <p>${bad.fault}</p>
         <${Field} label="Dead-letter stream" hint="Without one, the record is dropped.">
           <input value=${deadLetter} onInput=${onValue(setDeadLetter)} />
         <//>

@@ -45,8 +45,9 @@ export function workerLinks({ namespace, workers }) {
 }
 
 /** @param {{of: Status}} props */
-export function Cause({ of: { state, error, waitsFor } }) {
-  const [, advice = waitsFor, command] = /^(.*:) (hadron worker run.*)$/.exec(error ? '' : waitsFor ?? '') ?? [];
+export function Cause({ of: { state, error, waitsFor, command: offered } }) {
+  const command = error ? undefined : offered;
+  const advice = command ? waitsFor?.replace(command, '').trim() : waitsFor;
   const title = error && !waitsFor?.includes(error) && html`<${Text} multiline value=${error} max=${2000} />`;
   const tone = TONES[state] === 'good' ? 'neutral' : TONES[state] ?? 'neutral';
   return (error || waitsFor) && html`

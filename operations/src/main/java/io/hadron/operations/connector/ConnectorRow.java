@@ -2,6 +2,7 @@ package io.hadron.operations.connector;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.hadron.operations.Absent;
+import io.hadron.operations.StoredTexts.BadRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param input the stream that a sink reads
  * @param output the stream that it writes
  * @param account the Account that it uses
+ * @param command starts a matching worker; only if waitsFor advises it
+ * @param badRecord the first record that stops the source until it is skipped
  */
 public record ConnectorRow(
         String namespace,
@@ -58,4 +61,6 @@ public record ConnectorRow(
         @Nullable String input,
         @Nullable String output,
         @Nullable String account,
-        @JsonUnwrapped @Nullable Unparked unparked) {}
+        @JsonUnwrapped @Nullable Unparked unparked,
+        @Absent @Nullable String command,
+        @Absent @Nullable BadRecord badRecord) {}

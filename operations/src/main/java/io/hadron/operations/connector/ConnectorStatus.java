@@ -216,6 +216,14 @@ final class ConnectorStatus {
         Map<String, Long> counters = new TreeMap<>();
         work().forEach(work ->
                 work.counters().forEach((name, count) -> counters.merge(name, count, Long::sum)));
+        List<ConnectorTask> shown = tasks.stream().map(TaskRow::shown).toList();
+        String error = error().orElse(null);
+        String waitsFor = TaskRow.orNull(waitsFor());
+        String note =
+                work().map(Report.Work::note)
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElse(null);
         Lag lag = lag();
         WorkSpec spec = connector.spec();
         return new ConnectorRow(
@@ -228,16 +236,13 @@ final class ConnectorStatus {
                 stored.counts().parked(),
                 lastMs == 0 ? null : Instant.ofEpochMilli(lastMs),
                 work().mapToLong(Report.Work::throttledMs).sum(),
-                error().orElse(null),
+                error,
                 lag.error(),
                 lag.ms(),
-                tasks.stream().map(TaskRow::shown).toList(),
-                TaskRow.orNull(waitsFor()),
+                shown,
+                waitsFor,
                 stored.skipped(),
-                work().map(Report.Work::note)
-                        .filter(note -> !note.isEmpty())
-                        .findFirst()
-                        .orElse(null),
+                note,
                 counters,
                 spec.get("source"),
                 spec.get("sink"),
@@ -245,7 +250,9 @@ final class ConnectorStatus {
                 spec.get("input"),
                 spec.get("output"),
                 spec.get("account"),
-                unparked);
+                unparked,
+                Selector.commandIn(connector, waitsFor),
+                Skipping.badRecords(shown, error, note).findFirst().orElse(null));
     }
 
     /** Each worker measures the whole input, so the newest good measurement counts. */

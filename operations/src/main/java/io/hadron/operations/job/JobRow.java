@@ -1,5 +1,6 @@
 package io.hadron.operations.job;
 
+import io.hadron.operations.Absent;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt when it was submitted
  * @param endedAt null until it has ended
  * @param resultBytes the size of its result; null unless it is DONE
+ * @param command starts a matching worker; only if waitsFor advises it
  */
 public record JobRow(
         long id,
@@ -40,7 +42,8 @@ public record JobRow(
         List<String> workers,
         Instant createdAt,
         @Nullable Instant endedAt,
-        @Nullable Integer resultBytes) {
+        @Nullable Integer resultBytes,
+        @Absent @Nullable String command) {
 
     /**
      * The numbers of the tasks of a job.

@@ -7,6 +7,7 @@ import io.hadron.operations.work.Document;
 import io.hadron.operations.work.JobEnd;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.work.StoredResult;
+import io.hadron.operations.worker.Selector;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -97,7 +98,8 @@ public final class JobStatus {
                 List.copyOf(staff.busy()),
                 Instant.ofEpochMilli(job.createdMs()),
                 end == null ? null : Instant.ofEpochMilli(end.timeMs()),
-                result == null ? null : result.size());
+                result == null ? null : result.size(),
+                Selector.commandIn(job, waitsFor));
     }
 
     /**

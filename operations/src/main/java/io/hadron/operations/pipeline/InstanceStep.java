@@ -1,7 +1,10 @@
 package io.hadron.operations.pipeline;
 
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.operations.Absent;
 import io.hadron.operations.OneOf;
+import io.hadron.operations.StoredTexts;
+import io.hadron.operations.StoredTexts.StepCause;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param who the worker, or the operator's client
  * @param text details, such as the reason of a failure
  * @param index of the item, from 0; null = the line is not about an item
+ * @param cause only for a failure that a retry alone cannot mend
  */
 public record InstanceStep(
         Instant at,
@@ -42,7 +46,8 @@ public record InstanceStep(
         long tookMs,
         String who,
         String text,
-        @Nullable Integer index) {
+        @Nullable Integer index,
+        @Absent @Nullable StepCause cause) {
 
     static InstanceStep of(InstanceInfo.Step step) {
         return new InstanceStep(
@@ -53,6 +58,7 @@ public record InstanceStep(
                 step.took().toMillis(),
                 step.who(),
                 step.text(),
-                step.index());
+                step.index(),
+                StoredTexts.causeOf(step));
     }
 }

@@ -5,6 +5,7 @@ import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Report;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The field {@code workers} of a connector or job. */
 public final class Selector {
@@ -31,6 +32,12 @@ public final class Selector {
                                         ? " --name " + word(value)
                                         : " --label " + word(label + "=" + value)));
         return command + (document.spec().hasSource("directory") ? " --files DIR" : "");
+    }
+
+    /** Returns the {@link #command} if the advice offers it, in whatever words; otherwise null. */
+    public static @Nullable String commandIn(Document document, @Nullable String advice) {
+        String command = command(document);
+        return advice != null && advice.contains(command) ? command : null;
     }
 
     private static String word(String text) {

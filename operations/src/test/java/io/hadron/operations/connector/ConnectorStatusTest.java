@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.WorkSpec;
+import io.hadron.operations.StoredTexts.BadRecord;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.worker.Heard;
@@ -103,6 +104,20 @@ class ConnectorStatusTest {
                                         new Report.Running("read", "a.txt", "", "", 45_000)),
                                 0))
                 .contains("a.txt has run for 45s");
+    }
+
+    @Test
+    void theCommandAndTheBadRecordAreFields() {
+        String error = "Line 7 is damaged. " + Skipping.advice(INBOX, "0123456789abcdef");
+        TaskRow bad = new TaskRow("c.txt", ConnectorTask.Phase.PARKED, "", "", error);
+        Stored stored = new Stored(false, new Stored.Counts(0, 0, 1), 0, 0, List.of(bad), "");
+        ConnectorRow halted = new ConnectorStatus(INBOX, stored, List.of()).row(null);
+        assertThat(halted.command()).isEqualTo("hadron worker run -n shop --name w --files DIR");
+        assertThat(halted.badRecord())
+                .isEqualTo(new BadRecord("Line 7 is damaged.", "0123456789abcdef"));
+        Heard worker = new Heard(IDLE, IDLE, 1, 0, 0);
+        assertThat(new ConnectorStatus(INBOX, stored, List.of(worker)).row(null).command())
+                .isNull();
     }
 
     @Test

@@ -38,6 +38,8 @@ class LaggingConnectorTest {
                         null,
                         "out",
                         null,
+                        null,
+                        null,
                         null));
         return found;
     }
