@@ -14,6 +14,7 @@ import io.hadron.client.Message;
 import io.hadron.client.NodeAddress;
 import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.Pulling;
 import io.hadron.client.internal.SharedLoops;
 import io.hadron.client.internal.net.NodeRoutes;
@@ -145,7 +146,7 @@ class WorkLimitsTest {
         try (SharedLoops loops = new SharedLoops(1);
                 HadronClient client = gatewayClient(loops, shop.node());
                 Puller<Message> puller =
-                        Pulling.messages(
+                        ClientTools.pullMessages(
                                 client.subscription(shop.name("orders")).group("billing"),
                                 new ReadBuffers(budget))) {
             Claim held;
