@@ -1,8 +1,455 @@
 // Generated from the records of the HTTP API by ApiTypesTest. Do not edit.
 
+/** An entry of the audit: a possible loss of data, or a record of `_hadron/audit`. Only a record has the fields from `node` on. */
+export interface AuditRow {
+  /** by the clock of the node that got the request */
+  time: string;
+  /** the metadata version that first held a loss; 0 for a record */
+  version: number;
+  /** the caller; for a loss `operator` or `node` */
+  by: string;
+  /** the type of a record, or a word such as `forced-recovery` */
+  action: string;
+  /** the action, for people */
+  text: string;
+  /** the operator's reason, or the result and detail of a record; may be empty */
+  reason: string;
+  /** the node that got the request */
+  node?: string;
+  /** the kind of event; a gap stands for records that the stream lacks */
+  type?: 'login' | 'change' | 'read' | 'refusal' | 'would-refuse' | 'gap';
+  /** such as `token:ci`, `user:ann`, `node` or `anonymous` */
+  caller?: string;
+  /** the other end of the connection, which may be a proxy */
+  address?: string;
+  /** the name that the client gave itself; not verified */
+  client?: string;
+  /** the request on the wire */
+  method?: string;
+  /** up to 100 objects of the request */
+  objects?: string[];
+  /** `OK`, `UNCHANGED`, an error code, or `UNKNOWN` if a failed change may have taken effect */
+  result?: string;
+  /** changed fields, arguments, or the cause of a refusal */
+  detail?: string;
+  /** the number of merged events; the other fields are those of the last */
+  count?: number;
+  /** true if the merged events differ */
+  summary?: boolean;
+  /** the command that the request stands for, such as `job cancel` */
+  order?: string;
+  /** the claims of a signed token that name its holder */
+  person?: string;
+}
+
 /** A value that is not UTF-8. */
 export interface BinaryHeader {
   base64: string;
+}
+
+/** The result of cancelling instances. */
+export interface CancelResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** the number of instances that have ended, or begun to compensate */
+  cancelled: number;
+  /** the ids of up to 1,000 of them; only if a key chose them */
+  instances?: string[];
+}
+
+/** Planned or applied changes of objects. */
+export interface ChangeReport {
+  /** whether the changes were made; false for a plan */
+  applied: boolean;
+  /** the version of the metadata after the request; 0 if there was nothing to delete */
+  version: number;
+  /** the number of objects for each action */
+  summary: ChangeReportSummary;
+  /** one for each object, also for an unchanged one */
+  changes: ChangeRow[];
+  /** all problems; with any of them, nothing is applied */
+  problems: ProblemRow[];
+}
+
+/** The number of objects for each action. */
+export interface ChangeReportSummary {
+  /** new objects */
+  create: number;
+  /** objects that are changed in place */
+  change: number;
+  /** objects that are deleted and created again */
+  replace: number;
+  /** deleted objects */
+  delete: number;
+  /** unchanged objects */
+  none: number;
+}
+
+/** The change of one object. */
+export interface ChangeRow {
+  /** `replace` deletes the object, and creates it again */
+  action: 'create' | 'change' | 'replace' | 'delete' | 'none';
+  /** such as `Stream/shop/orders` */
+  object: string;
+  /** the kind of the object */
+  kind: string;
+  /** its namespace; empty for a kind outside namespaces */
+  namespace: string;
+  /** its name */
+  name: string;
+  /** whether the change deletes data, and so must be allowed by name */
+  losesData: boolean;
+  /** the data that is deleted, for people; empty = none */
+  loss: string;
+  /** the fields that differ */
+  fields: ChangeRowField[];
+  /** the promises that the change breaks, such as the order of keys; missing if there are none */
+  warnings?: string[];
+}
+
+/** The old and the new value of a field. */
+export interface ChangeRowField {
+  /** its path, such as `spec.retention.time` */
+  field: string;
+  /** the old value; empty = it was not set */
+  from: string;
+  /** the new value; empty = it is removed */
+  to: string;
+}
+
+/** The cluster as the answering node sees it. */
+export interface ClusterDetails {
+  /** the unique id of the cluster */
+  clusterId: string;
+  /** whether the cluster controller and every control group have a leader */
+  ready: boolean;
+  /** the node that leads the cluster controller; empty = none */
+  controllerLeader: string;
+  /** the nodes that vote in the cluster controller */
+  controllerVoters: string[];
+  /** the version of the node's metadata, which grows with each change */
+  metadataVersion: number;
+  /** the state of the replicated logs */
+  groups: ControlGroups;
+  /** all nodes, also those that are down */
+  nodes: NodeRow[];
+  /** the feature level in use */
+  featureLevel: number;
+  /** the highest level that all nodes support */
+  possibleFeatureLevel: number;
+  /** how long a node may stay away before its replicas are rebuilt, such as `30m`, or `off` */
+  healAfter: string;
+  /** the end of the announced maintenance in ISO 8601; empty = none */
+  maintenanceUntil: string;
+}
+
+/** A connector: its stored figures, joined with the reports of its workers. */
+export interface ConnectorRow {
+  /** the namespace of the connector */
+  namespace: string;
+  /** its name in the namespace */
+  name: string;
+  /** whether it works */
+  state: ConnectorState;
+  /** the live workers that can run it */
+  workers: string[];
+  /** the records that it has read or written; for a stage, the finished tasks */
+  records: number;
+  /** the records or tasks that wait */
+  lag: number;
+  /** the records or tasks that wait for an operator */
+  parked: number;
+  /** null = unknown */
+  lastProgress: string | null;
+  /** how long rate limits have held it back, since its workers started */
+  throttledMs: number;
+  /** the worst present failure */
+  error: string | null;
+  /** why the lag of a source is not measured */
+  lagError?: string;
+  /** the wait of the oldest unread record, if the source tells it */
+  lagMs?: number;
+  /** the running tasks, and the first waiting and parked ones; the worst first */
+  tasks: ConnectorTask[];
+  /** the cause of waiting, with advice */
+  waitsFor: string | null;
+  /** records that left a sink's input before they were sent */
+  skipped: number;
+  /** the last text that its code has reported */
+  note: string | null;
+  /** those of its code, summed over the workers */
+  counters: Record<string, number>;
+  /** the type of a source */
+  source: string | null;
+  /** the type of a sink */
+  sink: string | null;
+  /** pipeline/stage, if it handles a stage */
+  stage: string | null;
+  /** the stream that a sink reads */
+  input: string | null;
+  /** the stream that it writes */
+  output: string | null;
+  /** the Account that it uses */
+  account: string | null;
+  /** the tasks or records that run again; only after retry, skip and discard */
+  retried?: number;
+  /** the tasks or records that this order has dropped */
+  discarded?: number;
+}
+
+/** The state of a connector; the first that applies wins. FOLLOWING copies the progress of a link's source, HALTED has no worker that can run it, PARKED needs an operator, and RETRYING backs off after a failure. */
+export type ConnectorState = 'FOLLOWING' | 'PAUSED' | 'HALTED' | 'PARKED' | 'RETRYING' | 'RUNNING';
+
+/** A task of a connector, or a parked record. */
+export interface ConnectorTask {
+  /** such as a file, or stream/partition/offset of a record */
+  id: string;
+  /** RETRYING = its last turn has failed */
+  state: 'PARKED' | 'RETRYING' | 'RUNNING' | 'WAITING';
+  /** null unless a worker runs it now */
+  worker: string | null;
+  /** the place from which it goes on */
+  checkpoint: string | null;
+  /** of its last turn */
+  error: string | null;
+}
+
+/** The numbers of control groups (replicated logs) by state. */
+export interface ControlGroups {
+  /** all control groups */
+  total: number;
+  /** the groups without a serving leader */
+  leaderless: number;
+  /** the groups of dormant partitions */
+  dormant: number;
+  /** the groups with replicas that are down, stopped or catching up */
+  underReplicated: number;
+  /** the groups without a majority of their replicas */
+  unavailable: number;
+  /** the first groups that are leaderless, under-replicated or unavailable */
+  troubles: ControlGroupsTrouble[];
+}
+
+/** A control group with a problem. */
+export interface ControlGroupsTrouble {
+  /** its kind and partition, such as `SPC shop/orders/0` */
+  group: string;
+  /** the problem */
+  state: 'leaderless' | 'under-replicated' | 'unavailable';
+  /** the node that leads it; empty = none */
+  leader: string;
+  /** the term of the leader */
+  term: number;
+  /** the nodes that hold its replicas */
+  replicas: string[];
+  /** the nodes whose replicas are down, stopped or catching up */
+  missing: string[];
+}
+
+/** A new access token. */
+export interface CreatedToken {
+  /** as a caller, the token is `token:NAME` */
+  name: string;
+  /** the names of its roles */
+  roles: string[];
+  /** the time of its creation */
+  created: string;
+  /** the caller that created it */
+  createdBy: string;
+  /** the end of its life; null = never */
+  expires: string | null;
+  /** its last use, up to an hour behind; null = never */
+  lastUsed: string | null;
+  /** the only copy of its secret */
+  secret: string;
+}
+
+/** A group or a pipeline with a dead-letter stream. */
+export interface DeadLetterQueue {
+  /** of the group or pipeline */
+  namespace: string;
+  /** the name of the group; empty for a pipeline */
+  group: string;
+  /** the dead-letter stream, as namespace/name */
+  stream: string;
+  /** in that stream, including the letters of other owners that share it */
+  records: number;
+  /** records of that stream that no redrive of this owner has finished */
+  toRedrive: number;
+  /** the name of the pipeline; absent for a group */
+  pipeline?: string;
+}
+
+/** A message that a group or a pipeline has given up. */
+export interface DeadLetterRow {
+  /** the dead-letter stream */
+  stream: string;
+  /** of the letter */
+  partition: number;
+  /** of the letter */
+  offset: number;
+  /** of the letter, in milliseconds since 1970 */
+  timestamp: number;
+  /** the place of the original */
+  origin: DeadLetterRowOrigin;
+  /** how often it was tried; -1 = unknown */
+  attempts: number;
+  /** such as EXHAUSTED or REJECTED */
+  cause: string;
+  /** the text of the last failure; may be empty */
+  reason: string;
+  /** the stage that was given up; only for a pipeline */
+  stage?: string;
+  /** text or Base64; null = none */
+  key: RecordKey;
+  /** present if the key is not UTF-8 */
+  keyEncoding?: 'base64';
+  /** text or Base64; null = none */
+  value: RecordValue;
+  /** present if the value is not UTF-8 */
+  valueEncoding?: 'base64';
+  /** the key, the value or a header is cut to the size of the preview */
+  cut?: boolean;
+  /** the size of the whole value; only with cut */
+  valueBytes?: number;
+  /** by name, without those that the broker has added to the letter */
+  headers: RecordHeaders;
+  /** partition/offset, which names the letter in a redrive */
+  letter: string;
+  /** whether a redrive has sent it back */
+  state: 'waiting' | 'sent' | 'unknown';
+}
+
+/** The original of a dead letter. */
+export interface DeadLetterRowOrigin {
+  /** the stream from which it was read */
+  stream: string;
+  /** -1 = unknown */
+  partition: number;
+  /** -1 = unknown */
+  offset: number;
+  /** the group that gave it up */
+  group: string;
+  /** in milliseconds since 1970 */
+  timestamp: number;
+}
+
+/** A node and its control groups. */
+export interface DescribedNode {
+  /** the node's number */
+  id: string;
+  /** the host and port for Hadron's clients */
+  address: string;
+  /** its rack; empty = none */
+  rack: string;
+  /** whether the cluster hears from it */
+  state: 'up' | 'down';
+  /** the id of its process; 0 = unknown */
+  pid: number;
+  /** the number of replicas that it holds */
+  replicas: number;
+  /** the number of control groups that it leads */
+  leaders: number;
+  /** its role in the cluster controller */
+  crc: 'leader' | 'voter' | 'listener' | 'none';
+  /** the version of its build */
+  version: string;
+  /** the time since its start */
+  uptimeMs: number;
+  /** a cordoned node gets no new replicas; a draining node also hands over its present ones */
+  mode: 'active' | 'cordoned' | 'draining';
+  /** the number of its replicas that are catching up */
+  learners: number;
+  /** the number of its replicas that have stopped; its log names the cause */
+  stopped: number;
+  /** the number of control groups that no other live node could take over */
+  onlyCopies: number;
+  /** the highest feature level that it supports */
+  featureLevel: number;
+  /** whether it refuses records for lack of disk space */
+  diskFull: boolean;
+  /** the host and port for Kafka's clients; empty = no listener */
+  kafkaAddress: string;
+  /** whether it reaches its peers, but not the cluster controller */
+  detached: boolean;
+  /** missing if the node is up, or the cluster does not heal */
+  healing?: NodeRowHealing;
+  /** the host and port for other nodes */
+  peerAddress: string;
+  /** the host and port of the cluster controller on this node */
+  controllerAddress: string;
+  /** the number of its present process, which changes with each restart */
+  session: number;
+  /** grows when the node has lost acknowledged data */
+  incarnation: number;
+  /** further facts, such as `zone` and `rack` */
+  properties: Record<string, string>;
+  /** missing if the answering node is too old to list them */
+  groups?: DescribedNodeGroups;
+}
+
+/** The names of control groups, such as `SPC shop/orders/0`, by a node's role in them. */
+export interface DescribedNodeGroups {
+  /** the groups that no other live node could take over */
+  onlyCopies: string[];
+  /** the groups whose replica on the node has stopped */
+  stopped: string[];
+  /** the groups whose replica on the node is catching up */
+  learners: string[];
+  /** the groups that the node leads */
+  leaders: string[];
+}
+
+/** A node that hands over its replicas and leaders. */
+export interface DrainingNode {
+  /** the node's number */
+  id: string;
+  /** the host and port for Hadron's clients */
+  address: string;
+  /** its rack; empty = none */
+  rack: string;
+  /** whether the cluster hears from it */
+  state: 'up' | 'down';
+  /** the id of its process; 0 = unknown */
+  pid: number;
+  /** the number of replicas that it holds */
+  replicas: number;
+  /** the number of control groups that it leads */
+  leaders: number;
+  /** its role in the cluster controller */
+  crc: 'leader' | 'voter' | 'listener' | 'none';
+  /** the version of its build */
+  version: string;
+  /** the time since its start */
+  uptimeMs: number;
+  /** a cordoned node gets no new replicas; a draining node also hands over its present ones */
+  mode: 'active' | 'cordoned' | 'draining';
+  /** the number of its replicas that are catching up */
+  learners: number;
+  /** the number of its replicas that have stopped; its log names the cause */
+  stopped: number;
+  /** the number of control groups that no other live node could take over */
+  onlyCopies: number;
+  /** the highest feature level that it supports */
+  featureLevel: number;
+  /** whether it refuses records for lack of disk space */
+  diskFull: boolean;
+  /** the host and port for Kafka's clients; empty = no listener */
+  kafkaAddress: string;
+  /** whether it reaches its peers, but not the cluster controller */
+  detached: boolean;
+  /** missing if the node is up, or the cluster does not heal */
+  healing?: NodeRowHealing;
+  /** whether it has none left */
+  empty: boolean;
+}
+
+/** The final outcome of a transaction. */
+export interface EndedTransaction {
+  /** such as `2-0000004f1c` */
+  id: string;
+  /** `FORGOTTEN` if it ended so long ago that the cluster no longer knows how */
+  outcome: TransactionOutcome;
 }
 
 /** The reason why a request has failed. */
@@ -31,8 +478,329 @@ export interface FailureBody {
 /** The value of one header. */
 export type HeaderValue = string | null | BinaryHeader;
 
+/** An instance with its stages and its timeline. */
+export interface InstanceHistory {
+  /** as namespace/name */
+  pipeline: string;
+  /** partition/offset of its event */
+  id: string;
+  /** 1, or more after reruns */
+  run: number;
+  /** it has ended if it is DONE, COMPENSATED, CANCELLED or DEAD_LETTERED */
+  state: 'BEHIND_KEY' | 'DELAYED' | 'QUEUED' | 'RUNNING' | 'WAITING' | 'PARKED' | 'DONE' | 'COMPENSATED' | 'CANCELLED' | 'DEAD_LETTERED';
+  /** the parked stages, or else those that are ready, running or waiting; joined by commas */
+  at: string;
+  /** the revision of the pipeline that it follows */
+  revision: number;
+  /** of its event, cut after 256 bytes; null = none, or hidden from the caller */
+  key: string | null;
+  /** the CloudEvents type of its event, like key */
+  type: string | null;
+  /** the CloudEvents id of its event, like key */
+  eventId: string | null;
+  /** when it began */
+  started: string;
+  /** null while it is open */
+  ended: string | null;
+  /** the time since its start, by the node's clock */
+  ageMs: number;
+  /** of its last failure; empty = none, or hidden from the caller */
+  reason: string;
+  /** the open instance of the same key just before it */
+  behind: string | null;
+  /** null unless its event has a delay that is not over */
+  delayedUntil: string | null;
+  /** whether it was cancelled with compensation */
+  cancelling: boolean;
+  /** the state of each stage */
+  stages: InstanceStage[];
+  /** oldest first. Of many failures in a row, the first and the last two are kept */
+  timeline: InstanceStep[];
+  /** the event and the outputs; only on request */
+  values?: InstanceValue[];
+}
+
+/** One instance of a pipeline. */
+export interface InstanceRow {
+  /** as namespace/name */
+  pipeline: string;
+  /** partition/offset of its event */
+  id: string;
+  /** 1, or more after reruns */
+  run: number;
+  /** it has ended if it is DONE, COMPENSATED, CANCELLED or DEAD_LETTERED */
+  state: 'BEHIND_KEY' | 'DELAYED' | 'QUEUED' | 'RUNNING' | 'WAITING' | 'PARKED' | 'DONE' | 'COMPENSATED' | 'CANCELLED' | 'DEAD_LETTERED';
+  /** the parked stages, or else those that are ready, running or waiting; joined by commas */
+  at: string;
+  /** the revision of the pipeline that it follows */
+  revision: number;
+  /** of its event, cut after 256 bytes; null = none, or hidden from the caller */
+  key: string | null;
+  /** the CloudEvents type of its event, like key */
+  type: string | null;
+  /** the CloudEvents id of its event, like key */
+  eventId: string | null;
+  /** when it began */
+  started: string;
+  /** null while it is open */
+  ended: string | null;
+  /** the time since its start, by the node's clock */
+  ageMs: number;
+  /** of its last failure; empty = none, or hidden from the caller */
+  reason: string;
+  /** the open instance of the same key just before it */
+  behind: string | null;
+  /** null unless its event has a delay that is not over */
+  delayedUntil: string | null;
+  /** whether it was cancelled with compensation */
+  cancelling: boolean;
+}
+
+/** One stage of an instance. */
+export interface InstanceStage {
+  /** the name of the stage */
+  name: string;
+  /** PENDING waits for other stages, READY for a worker, WAITING for an event or a time, and PARKED for an operator */
+  state: 'PENDING' | 'READY' | 'RUNNING' | 'WAITING' | 'PARKED' | 'DONE' | 'SKIPPED' | 'FAILED' | 'STOPPED';
+  /** the number of its attempts */
+  attempts: number;
+  /** the start of the running attempt, the end of the back-off, or the time limit of a wait */
+  at: string | null;
+  /** of the last attempt; empty = none */
+  worker: string;
+  /** why the stage is SKIPPED or STOPPED; otherwise empty */
+  detail: string;
+  /** the number of items; null unless the stage has each, and has begun */
+  items: number | null;
+  /** items that have succeeded */
+  itemsDone: number;
+  /** items that are parked, or left to an onFailure stage */
+  itemsGivenUp: number;
+  /** whether an attempt may have had its effect, although it gave no result */
+  uncertain: boolean;
+  /** empty for a wait, and for a stage with each but without items */
+  idempotencyKey: string;
+  /** the item that has this key, a parked one if there is any */
+  index: number | null;
+  /** root for the event, and stage.output for the others */
+  inputs: string[];
+  /** the event types of a WAITING stage; empty if it only sleeps */
+  awaits: string[];
+  /** stages and outputs that are not done */
+  waitsFor: string[];
+  /** of a stage that is done */
+  outputs: InstanceStageOutput[];
+}
+
+/** The place of an output. */
+export interface InstanceStageOutput {
+  /** the name of the output */
+  name: string;
+  /** empty = only later stages get the output */
+  stream: string;
+  /** of that stream */
+  partition: number;
+  /** -1 while it is on its way, or if a leader change has lost the offset */
+  offset: number;
+  /** whether it is in its stream */
+  placed: boolean;
+  /** the records of a list, whose place is that of its first record; null = no list */
+  count: number | null;
+}
+
+/** One line of the timeline of an instance. */
+export interface InstanceStep {
+  /** when it happened */
+  at: string;
+  /** what happened. INTERRUPTED is an attempt that the broker has ended, and does not count */
+  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN';
+  /** empty = the whole instance */
+  stage: string;
+  /** from 1; 0 for a wait; for RERUN, the number of the new run */
+  attempt: number;
+  /** the duration of the attempt */
+  tookMs: number;
+  /** the worker, or the operator's client */
+  who: string;
+  /** details, such as the reason of a failure */
+  text: string;
+  /** of the item, from 0; null = the line is not about an item */
+  index: number | null;
+}
+
+/** The event of an instance, or one record of an output. */
+export interface InstanceValue {
+  /** root for the event, or stage.output */
+  name: string;
+  /** the position in a list, from 0, which need not be the index of an item */
+  index?: number;
+  /** the size of the whole value; 0 if it is unknown */
+  bytes: number;
+  /** why there is no record */
+  missing?: string;
+  /** absent if it cannot be shown */
+  record?: RecordRow;
+  /** the record has only the beginning of its value */
+  cut?: boolean;
+}
+
+/** A job, with its counts and the cause of its wait. */
+export interface JobRow {
+  /** higher for younger jobs */
+  id: number;
+  /** the namespace of the job */
+  namespace: string;
+  /** its name in the namespace */
+  name: string;
+  /** it has ended if it is DONE, ERROR or CANCELLED */
+  state: 'NOT_STARTED' | 'IN_PROGRESS' | 'HALTED' | 'DONE' | 'ERROR' | 'CANCELLED';
+  /** the share of the unfinished tasks that have a worker */
+  assignment: 'NONE' | 'PARTIAL' | 'FULL';
+  /** the numbers of its tasks */
+  tasks: JobRowTasks;
+  /** why it has failed, or the last failure of a task that is tried again */
+  error: string | null;
+  /** why nothing runs, with advice */
+  waitsFor: string | null;
+  /** the text that its code has reported */
+  note: string | null;
+  /** the name of its code */
+  run: string | null;
+  /** the type of its input */
+  source: string | null;
+  /** older jobs with this lock run first */
+  lock: string | null;
+  /** the workers that run its tasks now */
+  workers: string[];
+  /** when it was submitted */
+  createdAt: string;
+  /** null until it has ended */
+  endedAt: string | null;
+  /** the size of its result; null unless it is DONE */
+  resultBytes: number | null;
+}
+
+/** The numbers of the tasks of a job. */
+export interface JobRowTasks {
+  /** the sum of the others; 0 until the input is listed */
+  total: number;
+  /** unfinished tasks without a worker */
+  open: number;
+  /** tasks that workers run */
+  running: number;
+  /** tasks with a result */
+  done: number;
+}
+
 /** The spec of a document. */
 export type JobSpec = Record<string, unknown>;
+
+/** The result of one task of a job. */
+export interface JobTaskResult {
+  /** the place of its input in the listing, from 0 */
+  task: number;
+  /** the name of the file or record */
+  input: string;
+  /** the worker that has finished it */
+  worker: string;
+  /** JSON, text or Base64 */
+  value: unknown;
+  /** present if the result is neither JSON nor text */
+  valueEncoding?: 'base64';
+}
+
+/** Dead letters, counted by their reasons. */
+export interface LetterReasons {
+  /** the letters that this part has read */
+  letters: number;
+  /** those of them that are not known to be sent back */
+  waiting: number;
+  /** the most frequent first */
+  reasons: LetterReasonsCount[];
+  /** false if more letters follow after the cursor */
+  complete: boolean;
+}
+
+/** The letters with one reason. */
+export interface LetterReasonsCount {
+  /** cut after 1,000 characters */
+  reason: string;
+  /** that of the first letter, such as EXHAUSTED or REJECTED */
+  cause: string;
+  /** their number */
+  letters: number;
+  /** those that are not known to be sent back */
+  waiting: number;
+  /** the earliest timestamp, in milliseconds since 1970 */
+  firstMs: number;
+  /** the latest timestamp */
+  lastMs: number;
+}
+
+/** The result of checking documents without a cluster. */
+export interface LintResult {
+  /** the number of well-formed documents */
+  documents: number;
+  /** the faults that apply would refuse */
+  problems: ProblemRow[];
+  /** valid settings that may surprise, for people */
+  warnings: string[];
+}
+
+/** Either a user and a password, or a token. */
+export interface LoginBody {
+  user?: string;
+  password?: string;
+  token?: string;
+}
+
+/** The maintenance after it was announced or ended. */
+export interface MaintenanceResult {
+  /** its end in ISO 8601; empty = it has ended */
+  maintenanceUntil: string;
+}
+
+/** The state of one partition of a mirror. */
+export interface MirrorPartition {
+  /** the mirror, as namespace/name */
+  stream: string;
+  /** the same here and at the source */
+  partition: number;
+  /** source-gone, diverged and stale stop the copy */
+  state: 'copying' | 'unreachable' | 'refused' | 'source-gone' | 'diverged' | 'stale';
+  /** the next offset here; null if the mirror's leader does not answer */
+  end: number | null;
+  /** the next offset at the source; null unless the state is copying */
+  sourceEnd: number | null;
+  /** the offsets that are not copied yet; null if one of the ends is unknown */
+  lagRecords: number | null;
+  /** the time since the copy was last complete */
+  lagSeconds: number;
+  /** offsets that the source had deleted before they were copied */
+  lostOffsets: number;
+  /** the last offset at which the source could not check the copy */
+  unprovenAt: number | null;
+  /** what holds the copy up */
+  problem: string | null;
+  /** the name of the link */
+  link: string;
+  /** the stream's name at the source */
+  source: string;
+  /** the pipelines on this mirror that follow the source */
+  pipelines: MirrorPartitionFollower[];
+}
+
+/** The copied state of a pipeline in one partition. */
+export interface MirrorPartitionFollower {
+  /** as namespace/name */
+  pipeline: string;
+  /** whether the partition is known to hold a whole state */
+  complete: boolean;
+  /** the open instances in that state; null unless it is complete */
+  open: number | null;
+  /** of that state; null = unknown */
+  ageSeconds: number | null;
+}
 
 /** A record that a worker sends. */
 export interface NewRecord {
@@ -55,6 +823,245 @@ export interface NewRecord {
   type?: string;
 }
 
+/** The body that creates a user. */
+export interface NewUser {
+  /** 12 to 1,024 characters */
+  password: string;
+}
+
+/** A node with all its addresses and properties. */
+export interface NodeDetails {
+  /** the node's number */
+  id: string;
+  /** the host and port for Hadron's clients */
+  address: string;
+  /** its rack; empty = none */
+  rack: string;
+  /** whether the cluster hears from it */
+  state: 'up' | 'down';
+  /** the id of its process; 0 = unknown */
+  pid: number;
+  /** the number of replicas that it holds */
+  replicas: number;
+  /** the number of control groups that it leads */
+  leaders: number;
+  /** its role in the cluster controller */
+  crc: 'leader' | 'voter' | 'listener' | 'none';
+  /** the version of its build */
+  version: string;
+  /** the time since its start */
+  uptimeMs: number;
+  /** a cordoned node gets no new replicas; a draining node also hands over its present ones */
+  mode: 'active' | 'cordoned' | 'draining';
+  /** the number of its replicas that are catching up */
+  learners: number;
+  /** the number of its replicas that have stopped; its log names the cause */
+  stopped: number;
+  /** the number of control groups that no other live node could take over */
+  onlyCopies: number;
+  /** the highest feature level that it supports */
+  featureLevel: number;
+  /** whether it refuses records for lack of disk space */
+  diskFull: boolean;
+  /** the host and port for Kafka's clients; empty = no listener */
+  kafkaAddress: string;
+  /** whether it reaches its peers, but not the cluster controller */
+  detached: boolean;
+  /** missing if the node is up, or the cluster does not heal */
+  healing?: NodeRowHealing;
+  /** the host and port for other nodes */
+  peerAddress: string;
+  /** the host and port of the cluster controller on this node */
+  controllerAddress: string;
+  /** the number of its present process, which changes with each restart */
+  session: number;
+  /** grows when the node has lost acknowledged data */
+  incarnation: number;
+  /** further facts, such as `zone` and `rack` */
+  properties: Record<string, string>;
+}
+
+/** A node of the cluster. */
+export interface NodeRow {
+  /** the node's number */
+  id: string;
+  /** the host and port for Hadron's clients */
+  address: string;
+  /** its rack; empty = none */
+  rack: string;
+  /** whether the cluster hears from it */
+  state: 'up' | 'down';
+  /** the id of its process; 0 = unknown */
+  pid: number;
+  /** the number of replicas that it holds */
+  replicas: number;
+  /** the number of control groups that it leads */
+  leaders: number;
+  /** its role in the cluster controller */
+  crc: 'leader' | 'voter' | 'listener' | 'none';
+  /** the version of its build */
+  version: string;
+  /** the time since its start */
+  uptimeMs: number;
+  /** a cordoned node gets no new replicas; a draining node also hands over its present ones */
+  mode: 'active' | 'cordoned' | 'draining';
+  /** the number of its replicas that are catching up */
+  learners: number;
+  /** the number of its replicas that have stopped; its log names the cause */
+  stopped: number;
+  /** the number of control groups that no other live node could take over */
+  onlyCopies: number;
+  /** the highest feature level that it supports */
+  featureLevel: number;
+  /** whether it refuses records for lack of disk space */
+  diskFull: boolean;
+  /** the host and port for Kafka's clients; empty = no listener */
+  kafkaAddress: string;
+  /** whether it reaches its peers, but not the cluster controller */
+  detached: boolean;
+  /** missing if the node is up, or the cluster does not heal */
+  healing?: NodeRowHealing;
+}
+
+/** The replacement of the replicas of an absent node. */
+export interface NodeRowHealing {
+  /** `waiting`, `rebuilding`, or the first obstacle */
+  state: string;
+  /** whether its replicas are being rebuilt on other nodes */
+  begun: boolean;
+  /** the time that the node has left to return */
+  dueInMs: number;
+  /** the number of replicas that other nodes have taken over */
+  rebuilt: number;
+  /** the number of replicas to rebuild, including the rebuilt ones */
+  replicas: number;
+  /** why healing does not begin or end: only-copy, maintenance, no-spare-node, too-many-away, no-majority or no-room */
+  obstacles: string[];
+}
+
+/** A task or a record that waits for an operator. */
+export interface ParkedTask {
+  /** such as a file, or stream/partition/offset of a record */
+  id: string;
+  /** RETRYING = its last turn has failed */
+  state: 'PARKED' | 'RETRYING' | 'RUNNING' | 'WAITING';
+  /** null unless a worker runs it now */
+  worker: string | null;
+  /** the place from which it goes on */
+  checkpoint: string | null;
+  /** of its last turn */
+  error: string | null;
+  /** when it was parked */
+  parkedAt: string;
+}
+
+/** The body that changes a password. */
+export interface PasswordChange {
+  /** needed for the caller's own password, and refused for that of another user */
+  oldPassword?: string;
+  /** the new password, of 12 to 1,024 characters */
+  password: string;
+}
+
+/** The result of pausing or resuming a pipeline. */
+export interface PipelinePause {
+  /** as namespace/name */
+  pipeline: string;
+  /** whether it is paused now */
+  paused: boolean;
+}
+
+/** The figures of a pipeline, summed over the partitions that have answered. */
+export interface PipelineStatus {
+  /** the namespace of the pipeline */
+  namespace: string;
+  /** its name in the namespace */
+  name: string;
+  /** the stream that it reads, as namespace/name */
+  input: string;
+  /** the newest revision of its document */
+  revision: number;
+  /** whether any partition is paused */
+  paused: boolean;
+  /** records of the input that it has not read yet */
+  lag: number;
+  /** instances that have not ended */
+  open: number;
+  /** open instances whose stages are under way */
+  running: number;
+  /** open instances with a parked stage; their other stages may run */
+  parked: number;
+  /** instances since the pipeline was created */
+  started: number;
+  /** instances that have ended as DONE */
+  done: number;
+  /** instances that have ended as CANCELLED */
+  cancelled: number;
+  /** instances that have ended as DEAD_LETTERED */
+  deadLettered: number;
+  /** offsets that retention deleted before the pipeline had read them */
+  lost: number;
+  /** events that matched no trigger */
+  unmatched: number;
+  /** committed outputs that are not in their streams yet */
+  unplaced: number;
+  /** open instances that only wait for an event or a time */
+  waiting: number;
+  /** instances that have ended after an onFailure stage took over */
+  compensated: number;
+  /** events that started no instance, because they were taken for duplicates */
+  duplicates: number;
+  /** events of an awaited type that no instance took */
+  unclaimed: number;
+  /** the figures of each stage */
+  stages: StageFigures[];
+  /** why outputs cannot be written, or events cannot be read */
+  problems: string[];
+  /** the partitions that are in no sum */
+  unanswered: PipelineStatusUnanswered[];
+}
+
+/** A partition that has not answered. */
+export interface PipelineStatusUnanswered {
+  /** of the input */
+  partition: number;
+  /** why its figures are missing */
+  reason: string;
+}
+
+/** The kind of a plugin's file. It is missing until the first push has ended. */
+export type PluginForm = 'jar' | 'program' | 'missing';
+
+/** A pushed plugin, with its current version. */
+export interface PluginRow {
+  /** the namespace of the plugin */
+  namespace: string;
+  /** its name in documents */
+  name: string;
+  /** the checksum of the current version; null until the first push has ended */
+  sha256: string | null;
+  /** the types that a jar provides, such as source:s3 */
+  types: string[];
+  /** the kind of the file */
+  form: PluginForm;
+  /** of the file, in bytes */
+  size: number;
+  /** all stored versions */
+  versions: PluginRowVersion[];
+}
+
+/** A stored version of a plugin. */
+export interface PluginRowVersion {
+  /** the checksum of its file */
+  sha256: string;
+  /** in bytes */
+  size: number;
+  /** when it was stored */
+  pushed: string;
+  /** the connectors and jobs that name this version, as Kind/name */
+  pinnedBy: string[];
+}
+
 /** A mistake in a document. */
 export interface ProblemRow {
   /** empty if the problem has no place */
@@ -66,6 +1073,130 @@ export interface ProblemRow {
   message: string;
   /** how to mend it; may be empty */
   advice: string;
+}
+
+/** What a promotion makes writable, and what it may lose or repeat. */
+export interface PromotionResult {
+  /** the name of the link */
+  link: string;
+  /** false after a dry run or a refusal */
+  promoted: boolean;
+  /** whether records or progress may be missing; null if all mirrors were promoted earlier */
+  mayLose: boolean | null;
+  /** the chosen mirrors, as namespace/name */
+  streams: string[];
+  /** of these mirrors, and of the streams of their connectors */
+  partitions: PromotionResultPartition[];
+  /** the following groups */
+  groups: PromotionResultGroup[];
+  /** the following pipelines */
+  pipelines: PromotionResultPipeline[];
+  /** the following schedules */
+  schedules: string[];
+  /** the following connectors */
+  connectors: string[];
+  /** what stays behind at the source, or could not be checked */
+  warnings: string[];
+}
+
+/** A group in a promotion. */
+export interface PromotionResultGroup {
+  /** as namespace/name; kafka:* stands for the groups of Kafka's clients */
+  group: string;
+  /** the mirror that it reads */
+  stream: string;
+  /** whether its progress is that of the source */
+  fresh: boolean;
+  /** the most messages that it may get again; null = unknown */
+  mayRepeat: number | null;
+}
+
+/** A partition in a promotion. */
+export interface PromotionResultPartition {
+  /** the mirror, as namespace/name */
+  stream: string;
+  /** the same here and at the source */
+  partition: number;
+  /** source-gone, diverged and stale stop the copy */
+  state: 'copying' | 'unreachable' | 'refused' | 'source-gone' | 'diverged' | 'stale';
+  /** the next offset here; null if the mirror's leader does not answer */
+  end: number | null;
+  /** the next offset at the source; null unless the state is copying */
+  sourceEnd: number | null;
+  /** the offsets that are not copied yet; null if one of the ends is unknown */
+  lagRecords: number | null;
+  /** the time since the copy was last complete */
+  lagSeconds: number;
+  /** offsets that the source had deleted before they were copied */
+  lostOffsets: number;
+  /** the last offset at which the source could not check the copy */
+  unprovenAt: number | null;
+  /** what holds the copy up */
+  problem: string | null;
+  /** the name of the link */
+  link: string;
+  /** the stream's name at the source */
+  source: string;
+  /** the pipelines on this mirror that follow the source */
+  pipelines: MirrorPartitionFollower[];
+  /** the offsets that may be lost, in words; null = none */
+  loss: string | null;
+}
+
+/** A pipeline in a promotion. */
+export interface PromotionResultPipeline {
+  /** as namespace/name */
+  pipeline: string;
+  /** the mirror that it reads */
+  stream: string;
+  /** whether each partition holds a whole state */
+  complete: boolean;
+  /** whether no work can repeat */
+  fresh: boolean;
+  /** its open instances; null unless it is complete */
+  open: number | null;
+  /** whether it must be resumed */
+  paused: boolean;
+  /** the work that may repeat, in words; null = none */
+  mayRepeat: string | null;
+}
+
+/** The result of emptying a dead-letter stream. */
+export interface PurgeResult {
+  /** as namespace/name, if the letters are those of a group */
+  group?: string;
+  /** as namespace/name, if the letters are those of a pipeline */
+  pipeline?: string;
+  /** the dead-letter stream */
+  stream: string;
+  /** the number of deleted records */
+  purged: number;
+}
+
+/** The result of pushing a plugin. */
+export interface PushResult {
+  /** the namespace of the plugin */
+  namespace: string;
+  /** its name in documents */
+  name: string;
+  /** the checksum of the file */
+  sha256: string;
+  /** the types that a jar provides, such as source:s3 */
+  types: string[];
+  /** the kind of the file */
+  form: PluginForm;
+  /** of the file, in bytes */
+  size: number;
+  /** false if this file was the current version already */
+  changed: boolean;
+}
+
+/** The moves that spread replicas and leaders evenly. */
+export interface RebalanceResult {
+  /** the number of moves that were started */
+  changes: number;
+  /** whether no further move is needed */
+  done: boolean;
 }
 
 /** The place of a published record. */
@@ -240,8 +1371,298 @@ export interface RecordRow {
 /** A text, or Base64 if valueEncoding says so; null = none. Only jsonValues=true brings other JSON. */
 export type RecordValue = string | null | number | boolean | unknown[] | Record<string, unknown>;
 
+/** A partition that was restored from one copy. */
+export interface RecoveredPartition {
+  /** such as `shop/orders/0` */
+  partition: string;
+  /** the node whose copy is kept */
+  leader: string;
+  /** its new term */
+  term: number;
+  /** the data that may be lost, for people */
+  lost: string[];
+}
+
+/** One of several partitions in a recovery. */
+export interface RecoveryRow {
+  /** such as `shop/orders/0` */
+  partition: string;
+  /** the node whose copy is kept */
+  leader: string;
+  /** the result, or the expected one if the loss was not accepted */
+  state: 'recoverable' | 'refused' | 'undecided' | 'recovered' | 'failed';
+  /** its new term; null unless it is recovered */
+  term: number | null;
+  /** why it is refused, undecided or failed; otherwise empty */
+  problem: string;
+  /** the data that may be lost, for people */
+  lost: string[];
+}
+
+/** The result of one part of a redrive. */
+export interface RedriveResult {
+  /** as namespace/name, if the letters are those of a group */
+  group?: string;
+  /** as namespace/name, if the letters are those of a pipeline */
+  pipeline?: string;
+  /** the dead-letter stream */
+  from: string;
+  /** the letters that this part has sent */
+  redriven: number;
+  /** the letters that it could not send */
+  kept: number;
+  /** named letters that an earlier redrive had sent */
+  sentBefore: number;
+  /** whether the request must be repeated with the cursor */
+  more: boolean;
+  /** partition/offset of the first 1,000 sent letters */
+  sentLetters: string[];
+  /** the first 1,000 kept letters */
+  keptLetters: RedriveResultKept[];
+  /** continues the redrive; only with more */
+  cursor?: string;
+}
+
+/** A letter that could not be sent. */
+export interface RedriveResultKept {
+  /** partition/offset in the dead-letter stream */
+  letter: string;
+  /** why it was kept */
+  reason: string;
+}
+
+/** A node that has left the cluster for good. */
+export interface RemovedNode {
+  /** its id, which cannot be used again */
+  node: string;
+  /** always true */
+  removed: boolean;
+  /** the data that is lost with it, or needs a recovery */
+  lost: string[];
+}
+
+/** The result of running an ended instance again. */
+export interface RerunResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** the instance with the number of its new run, such as 0/42#2 */
+  id: string;
+}
+
+/** The result of resolving a parked stage. */
+export interface ResolveResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** the instance */
+  id: string;
+  /** the resolved stage */
+  stage: string;
+  /** the resolved item; null = the stage has no items */
+  index: number | null;
+  /** the outcome that was given */
+  resolved: 'done' | 'rejected';
+  /** whether the stage was resolved before, so that the first outcome stands */
+  alreadyApplied: boolean;
+}
+
+/** The result of retrying parked instances. */
+export interface RetryResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** the number of instances that run again */
+  retried: number;
+  /** instances that stay parked, because the newest revision does not fit them; only with parked and latest */
+  unfit?: number;
+  /** why the revision does not fit one of them; empty if it fits all */
+  unfitReason?: string;
+}
+
+/** The end of the access of a token, a user or a session. The change is stored. */
+export interface RevocationResult {
+  /** the token, the user, or the caller of the session */
+  name: string;
+  /** the nodes that have not confirmed the change, and may still grant the old access */
+  silentNodes: string[];
+}
+
+/** A pattern of namespaces, and for each right of a role's rule the patterns of its objects. */
+export interface RightsRule {
+  namespace: string;
+}
+
 /** One record, or a list of them; null = it could not be read. */
 export type RunOutput = RecordPreview | null | (RecordPreview | null)[];
+
+/** A published event, and its instance if the caller has waited for it. */
+export interface RunResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** partition/offset of the event */
+  id: string;
+  /** that of the instance; PUBLISHED = none was seen yet; NONE = the event has none */
+  state: 'PUBLISHED' | 'NONE' | 'BEHIND_KEY' | 'DELAYED' | 'QUEUED' | 'RUNNING' | 'WAITING' | 'PARKED' | 'DONE' | 'COMPENSATED' | 'CANCELLED' | 'DEAD_LETTERED';
+  /** 1, or more after reruns */
+  run?: number;
+  /** the parked stages, or else those that are ready, running or waiting; joined by commas */
+  at?: string;
+  /** the revision of the pipeline that it follows */
+  revision?: number;
+  /** of its event, cut after 256 bytes; null = none, or hidden from the caller */
+  key?: string | null;
+  /** the CloudEvents type of its event, like key */
+  type?: string | null;
+  /** the CloudEvents id of its event, like key */
+  eventId?: string | null;
+  /** when it began */
+  started?: string;
+  /** null while it is open */
+  ended?: string | null;
+  /** the time since its start, by the node's clock */
+  ageMs?: number;
+  /** of its last failure; empty = none, or hidden from the caller */
+  reason?: string;
+  /** the open instance of the same key just before it */
+  behind?: string | null;
+  /** null unless its event has a delay that is not over */
+  delayedUntil?: string | null;
+  /** whether it was cancelled with compensation */
+  cancelling?: boolean;
+  /** by stage.output: a record, or a list of records. A record that cannot be shown is null */
+  outputs?: Record<string, RunOutput | null>;
+}
+
+/** The cluster's progress from open to secured. */
+export interface SecurityReport {
+  /** whether all nodes were in the mode required, so that no node starts in a weaker one */
+  secured: boolean;
+  /** true for an admin; other callers see no callers, tokens and users */
+  detailed: boolean;
+  /** the mode of each node */
+  nodes: SecurityReportNode[];
+  /** the weak settings of the nodes */
+  warnings: SecurityReportWarning[];
+  /** the calls that the mode mixed has allowed, and that required would refuse */
+  wouldRefuse: SecurityReportCaller[];
+  /** the number of further ones */
+  wouldRefuseOmitted: number;
+  /** the tokens and users that were created without a token */
+  madeAnonymously: SecurityReportCredential[];
+  /** the number of further ones */
+  madeAnonymouslyOmitted: number;
+  /** the next step, for people */
+  next: string;
+}
+
+/** Equal calls of one caller that the mode required would refuse. */
+export interface SecurityReportCaller {
+  /** the node that allowed them */
+  node: string;
+  /** `anonymous`, or an id such as `token:ci` */
+  caller: string;
+  /** the name that the client gave itself */
+  client: string;
+  /** the client's address */
+  host: string;
+  /** the method of the calls */
+  operation: string;
+  /** the missing encryption, token or right */
+  reason: string;
+  /** the number of calls */
+  count: number;
+  /** the time since the last call */
+  agoMs: number;
+  /** whether a connection of the caller from that time is still open */
+  connected: boolean;
+}
+
+/** A token or a user that was created without a token. */
+export interface SecurityReportCredential {
+  /** `token:NAME` or `user:NAME` */
+  id: string;
+  /** the time of its creation */
+  created: string;
+  /** the names of its roles */
+  roles: string[];
+}
+
+/** The security mode of a node. */
+export interface SecurityReportNode {
+  /** its id */
+  node: string;
+  /** `open`, `mixed` or `required`; of a silent node the last known one */
+  mode: string;
+  /** whether it offers TLS to clients; meaningless for a silent node */
+  tls: boolean;
+  /** why it has not answered; empty = it has */
+  silence: string;
+}
+
+/** A weak setting of a node. */
+export interface SecurityReportWarning {
+  /** the node's id */
+  node: string;
+  /** the setting and its consequence */
+  text: string;
+  /** the remedy */
+  advice: string;
+}
+
+/** The rights of several roles, in the form of one role's spec. */
+export interface SessionRights {
+  /** the highest right on the cluster */
+  cluster: 'none' | 'view' | 'operate' | 'admin';
+  /** the rules of all roles */
+  allow: RightsRule[];
+}
+
+/** The caller, or the ways to sign in. */
+export type SessionState = SessionStateSignedIn | SessionStateSignedOut;
+
+/** The reason why a login at an Issuer has failed. */
+export interface SessionStateLoginError {
+  message: string;
+  advice: string;
+}
+
+/** A known caller, its rights, and the node that answers. */
+export interface SessionStateSignedIn {
+  /** such as `token:ci`, `user:ann` or `anonymous` */
+  caller: string;
+  /** the names of its roles */
+  roles: string[];
+  /** the end of its token or session; null = never */
+  expires: string | null;
+  /** whether its token comes from a login */
+  session: boolean;
+  /** the node's security mode; only `required` enforces rights */
+  mode: 'open' | 'mixed' | 'required';
+  /** its roles as YAML documents */
+  documents: string[];
+  rights: SessionRights;
+  /** the id of the cluster */
+  cluster: string;
+  /** the node's number */
+  node: number;
+  /** the node's address for commands and clients */
+  url: string;
+  /** the node's version */
+  version: string;
+  /** the names of the Issuers that offer a login */
+  issuers: string[];
+  /** told once, after a login at an Issuer has failed */
+  loginError?: SessionStateLoginError;
+}
+
+/** A browser that must sign in. */
+export interface SessionStateSignedOut {
+  caller: null;
+  /** the node's security mode */
+  mode: 'open' | 'mixed' | 'required';
+  /** the names of the Issuers that offer a login */
+  issuers: string[];
+  /** told once, after a login at an Issuer has failed */
+  loginError?: SessionStateLoginError;
+}
 
 /** A ticket with one verdict. */
 export interface SettleEntry {
@@ -315,6 +1736,34 @@ export interface SettleResult {
 /** The spec of a document. */
 export type Spec = Record<string, unknown>;
 
+/** The figures of one stage, over all instances. */
+export interface StageFigures {
+  /** the name of the stage */
+  name: string;
+  /** tasks that are ready, including those in back-off */
+  waiting: number;
+  /** tasks that wait for their next attempt */
+  backingOff: number;
+  /** tasks that workers hold */
+  inFlight: number;
+  /** tasks that wait for an operator */
+  parked: number;
+  /** tasks that have succeeded */
+  done: number;
+  /** attempts that have failed */
+  failed: number;
+  /** the time since the oldest unfinished task became ready */
+  oldestMs: number;
+  /** whether the stage has await, and so takes no worker */
+  wait: boolean;
+  /** waits that have begun; no part of waiting */
+  awaiting: number;
+  /** ended instances that have skipped the stage */
+  skipped: number;
+  /** the names of its workers */
+  workers: string[];
+}
+
 /** One record, or a list of them. */
 export type TaskInput = RecordRow | RecordRow[];
 
@@ -333,6 +1782,22 @@ export interface TaskLineCause {
 
 /** One record, or a list of them. */
 export type TaskOutput = NewRecord | NewRecord[];
+
+/** An access token, without its secret. */
+export interface TokenRow {
+  /** as a caller, the token is `token:NAME` */
+  name: string;
+  /** the names of its roles */
+  roles: string[];
+  /** the time of its creation */
+  created: string;
+  /** the caller that created it */
+  createdBy: string;
+  /** the end of its life; null = never */
+  expires: string | null;
+  /** its last use, up to an hour behind; null = never */
+  lastUsed: string | null;
+}
 
 /** A message was sent to the present listeners of a topic, if there are any. */
 export interface TopicReceipt {
@@ -362,3 +1827,99 @@ export interface TopicRow {
   /** the number of messages that this listener has lost just before this one, because it was too slow */
   dropped: number;
 }
+
+/** The final outcome of a transaction. */
+export type TransactionOutcome = 'COMMITTED' | 'ROLLED_BACK' | 'FORGOTTEN';
+
+/** A transaction as its controller sees it. Of a finished one, only the id and the state are known. */
+export interface TransactionRow {
+  /** such as `2-0000004f1c` */
+  id: string;
+  /** only an open transaction can be rolled back; the outcome of a forgotten one is no longer stored */
+  state: 'open' | 'deciding' | 'committing' | 'committed' | 'rolled back' | 'forgotten';
+  /** the time since its start, or since its controller got a new leader */
+  ageMs: number;
+  /** the name and address of its client; empty = unknown, like the counts, after a change of leaders */
+  client: string;
+  /** the number of records that it has published */
+  records: number;
+  /** the number of messages that it has acknowledged */
+  acks: number;
+  /** why it is not finished, for people; empty = it is */
+  waitsFor: string;
+  /** its partitions and their groups; in a list only the first five */
+  participants: string[];
+}
+
+/** A change of the cluster's feature level. */
+export interface UpgradeResult {
+  /** the level before the change */
+  from: number;
+  /** the highest level that all nodes support; equals `from` if there is nothing to raise */
+  to: number;
+  /** whether the change is only shown */
+  dryRun: boolean;
+  /** a sentence on each new level */
+  brings: string[];
+}
+
+/** The account of a person who logs in with a password. */
+export interface UserRow {
+  /** as a caller, the user is `user:NAME` */
+  name: string;
+  /** the names of its roles */
+  roles: string[];
+  /** the time of its creation */
+  created: string;
+  /** the caller that created it */
+  createdBy: string;
+}
+
+/** A worker, as of its last report. */
+export interface WorkerRow {
+  /** the namespace that it works for */
+  namespace: string;
+  /** by default the name of its host */
+  name: string;
+  /** whether it lives */
+  state: WorkerState;
+  /** by which documents choose it */
+  labels: Record<string, string>;
+  /** the most tasks at a time */
+  slots: number;
+  /** the slots in use */
+  running: number;
+  /** whether it finishes its tasks in order to stop */
+  draining: boolean;
+  /** whether it has stopped cleanly */
+  stopped: boolean;
+  /** a random id of the process, since two workers may have one name */
+  instance: string;
+  /** the start of the process */
+  startedAt: string;
+  /** the time of its last report, by the cluster's clock */
+  reportedAt: string;
+  /** the time since that report */
+  silentMs: number;
+  /** the connectors and unfinished jobs that match its labels; empty if it is dead */
+  work: WorkerRowWork[];
+}
+
+/** A connector or a job on one worker. */
+export interface WorkerRowWork {
+  /** the kind of its document */
+  kind: 'Connector' | 'Job';
+  /** its name in the namespace */
+  name: string;
+  /** its state on this worker */
+  state: 'RUNNING' | 'RETRYING' | 'PARKED' | 'REFUSED';
+  /** its tasks that run here now */
+  running: number;
+  /** since the worker's start */
+  records: number;
+  /** null while it is RUNNING */
+  error: string | null;
+}
+
+/** The state of a worker. LOW_MEMORY takes no work; DEAD has stopped, or been silent for ten seconds. */
+export type WorkerState = 'ALIVE' | 'LOW_MEMORY' | 'DEAD';

@@ -5,6 +5,66 @@ export interface BinaryHeader {
   base64: string;
 }
 
+/** Planned or applied changes of objects. */
+export interface ChangeReport {
+  /** whether the changes were made; false for a plan */
+  applied: boolean;
+  /** the version of the metadata after the request; 0 if there was nothing to delete */
+  version: number;
+  /** the number of objects for each action */
+  summary: ChangeReportSummary;
+  /** one for each object, also for an unchanged one */
+  changes: ChangeRow[];
+  /** all problems; with any of them, nothing is applied */
+  problems: ProblemRow[];
+}
+
+/** The number of objects for each action. */
+export interface ChangeReportSummary {
+  /** new objects */
+  create: number;
+  /** objects that are changed in place */
+  change: number;
+  /** objects that are deleted and created again */
+  replace: number;
+  /** deleted objects */
+  delete: number;
+  /** unchanged objects */
+  none: number;
+}
+
+/** The change of one object. */
+export interface ChangeRow {
+  /** `replace` deletes the object, and creates it again */
+  action: 'create' | 'change' | 'replace' | 'delete' | 'none';
+  /** such as `Stream/shop/orders` */
+  object: string;
+  /** the kind of the object */
+  kind: string;
+  /** its namespace; empty for a kind outside namespaces */
+  namespace: string;
+  /** its name */
+  name: string;
+  /** whether the change deletes data, and so must be allowed by name */
+  losesData: boolean;
+  /** the data that is deleted, for people; empty = none */
+  loss: string;
+  /** the fields that differ */
+  fields: ChangeRowField[];
+  /** the promises that the change breaks, such as the order of keys; missing if there are none */
+  warnings?: string[];
+}
+
+/** The old and the new value of a field. */
+export interface ChangeRowField {
+  /** its path, such as `spec.retention.time` */
+  field: string;
+  /** the old value; empty = it was not set */
+  from: string;
+  /** the new value; empty = it is removed */
+  to: string;
+}
+
 /** The reason why a request has failed. */
 export interface ErrorDetails {
   /** a stable name for the cause, such as `UNKNOWN_STREAM` */

@@ -55,6 +55,67 @@ class FailureBody(TypedDict):
     """after a publish: the receipt of each record, or null if it is not confirmed"""
 
 
+class ChangeReportSummary(TypedDict):
+    """The number of objects for each action."""
+
+    create: int
+    """new objects"""
+    change: int
+    """objects that are changed in place"""
+    replace: int
+    """objects that are deleted and created again"""
+    delete: int
+    """deleted objects"""
+    none: int
+    """unchanged objects"""
+
+
+ChangeRowField = TypedDict("ChangeRowField", {
+    "field": str,
+    "from": str,
+    "to": str,
+})
+"""The old and the new value of a field."""
+
+
+class ChangeRow(TypedDict):
+    """The change of one object."""
+
+    action: Literal["create", "change", "replace", "delete", "none"]
+    """`replace` deletes the object, and creates it again"""
+    object: str
+    """such as `Stream/shop/orders`"""
+    kind: str
+    """the kind of the object"""
+    namespace: str
+    """its namespace; empty for a kind outside namespaces"""
+    name: str
+    """its name"""
+    losesData: bool
+    """whether the change deletes data, and so must be allowed by name"""
+    loss: str
+    """the data that is deleted, for people; empty = none"""
+    fields: list[ChangeRowField]
+    """the fields that differ"""
+    warnings: NotRequired[list[str]]
+    """the promises that the change breaks, such as the order of keys; missing if there are none"""
+
+
+class ChangeReport(TypedDict):
+    """Planned or applied changes of objects."""
+
+    applied: bool
+    """whether the changes were made; false for a plan"""
+    version: int
+    """the version of the metadata after the request; 0 if there was nothing to delete"""
+    summary: ChangeReportSummary
+    """the number of objects for each action"""
+    changes: list[ChangeRow]
+    """one for each object, also for an unchanged one"""
+    problems: list[ProblemRow]
+    """all problems; with any of them, nothing is applied"""
+
+
 RecordKey: TypeAlias = str | None
 """A text, or Base64 if keyEncoding says so."""
 

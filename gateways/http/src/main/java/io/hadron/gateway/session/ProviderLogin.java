@@ -1,10 +1,9 @@
 package io.hadron.gateway.session;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.gateway.caller.Caller;
 import io.hadron.gateway.caller.Cookie;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -21,6 +20,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +98,7 @@ final class ProviderLogin {
                 .params(NEXT)
                 .answerHeader("Location", "The login page, or the console after a failure.")
                 .anonymous()
-                .handle(this::leave);
+                .answersNoJson(this::leave);
     }
 
     Route callback() {
@@ -108,10 +108,10 @@ final class ProviderLogin {
                 .anonymous()
                 .crossSite()
                 .answerHeader("Location", "The console.")
-                .handle(this::arrive);
+                .answersNoJson(this::arrive);
     }
 
-    private Answer leave(Request request) {
+    private HttpAnswer<Void> leave(Request request) {
         HttpExchange exchange = request.exchange();
         Attempt attempt =
                 new Attempt(request.path("name"), callbackOf(exchange), draw(), draw(), draw());
@@ -120,11 +120,11 @@ final class ProviderLogin {
                 exchange,
                 login.next(),
                 () ->
-                        Answer.redirect(issuers.loginPage(attempt))
+                        HttpAnswer.redirect(issuers.loginPage(attempt))
                                 .header("Set-Cookie", pending.set(exchange, login.pack())));
     }
 
-    private Answer arrive(Request request) {
+    private HttpAnswer<Void> arrive(Request request) {
         HttpExchange exchange = request.exchange();
         Pending login = Pending.unpack(pending.valueIn(exchange), callbackOf(exchange));
         if (login == null || !isEqual(login.attempt().state(), request.get(STATE))) {
@@ -139,7 +139,7 @@ final class ProviderLogin {
                 .header("Set-Cookie", pending.clear(exchange));
     }
 
-    private Answer finish(Request request, Pending login) throws Refusal {
+    private HttpAnswer<Void> finish(Request request, Pending login) throws Refusal {
         String error = request.get(ERROR);
         if (!error.isEmpty() || request.get(CODE).isEmpty()) {
             throw new Refusal(
@@ -155,10 +155,10 @@ final class ProviderLogin {
     }
 
     private interface Step {
-        Answer run() throws Refusal;
+        HttpAnswer<Void> run() throws Refusal;
     }
 
-    private Answer orFailure(HttpExchange exchange, String next, Step step) {
+    private HttpAnswer<Void> orFailure(HttpExchange exchange, String next, Step step) {
         try (var _ = logins.enter(exchange.client().getAddress())) {
             return step.run();
         } catch (Refusal e) {
@@ -168,30 +168,33 @@ final class ProviderLogin {
         }
     }
 
-    private Answer failed(HttpExchange exchange, String next, String message, String advice) {
+    private HttpAnswer<Void> failed(
+            HttpExchange exchange, String next, String message, String advice) {
         return toConsole(exchange, next)
                 .header("Set-Cookie", failure.set(exchange, CookieFields.pack(message, advice)));
     }
 
-    /** Answers with the JSON, and once with the failure of the browser's last login. */
-    Answer withLastFailure(HttpExchange exchange, @Nullable Caller caller, ObjectNode json) {
+    /** Answers with the state, and once with the failure of the browser's last login. */
+    HttpAnswer<SessionState> withLastFailure(
+            HttpExchange exchange,
+            @Nullable Caller caller,
+            Function<SessionState.@Nullable LoginError, SessionState> state) {
         List<String> texts = CookieFields.unpack(failure.valueIn(exchange), 2);
         if (texts.isEmpty()) {
-            return Answer.json(json);
+            return HttpAnswer.json(state.apply(null));
         }
         // The Back button or any site can call the callback. That must not interrupt a console.
-        if (caller == null || (caller.isAnonymous() && !names().isEmpty())) {
-            json.putObject("loginError").put("message", texts.get(0)).put("advice", texts.get(1));
-        }
-        return Answer.json(json).header("Set-Cookie", failure.clear(exchange));
+        boolean asked = caller == null || (caller.isAnonymous() && !names().isEmpty());
+        var error = asked ? new SessionState.LoginError(texts.get(0), texts.get(1)) : null;
+        return HttpAnswer.json(state.apply(error)).header("Set-Cookie", failure.clear(exchange));
     }
 
     /** The address is relative, so that it keeps the prefix of a proxy. */
-    private static Answer toConsole(HttpExchange exchange, String next) {
+    private static HttpAnswer<Void> toConsole(HttpExchange exchange, String next) {
         long folders =
                 exchange.target().chars().takeWhile(c -> c != '?').filter(c -> c == '/').count()
                         - 1;
-        return Answer.redirect("../".repeat((int) folders) + "console/#" + page(next));
+        return HttpAnswer.redirect("../".repeat((int) folders) + "console/#" + page(next));
     }
 
     /** A forged Host does no harm: the provider accepts only addresses that are registered. */

@@ -1,7 +1,6 @@
 package io.hadron.gateway.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.CallerDescription;
 import io.hadron.client.admin.Revocation;
@@ -10,13 +9,15 @@ import io.hadron.gateway.caller.Caller;
 import io.hadron.gateway.caller.Callers;
 import io.hadron.gateway.caller.Cookie;
 import io.hadron.gateway.caller.Refusals;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.access.AccessJson;
+import io.hadron.operations.Report;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.operations.access.CallerDetails;
+import io.hadron.operations.access.RevocationResult;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ListenConfig;
 import io.hadron.server.gateway.GatewayAccess;
@@ -54,32 +55,30 @@ public final class SessionRoutes {
                 Route.get("/session", "Show the caller, its rights, and the ways to sign in.")
                         .command("whoami")
                         .anonymous()
-                        .handle(this::show),
+                        .answers(SessionState.class, this::show),
                 Route.post("/session", "Start a session, and set its cookie.")
                         .command("login")
-                        .body("application/json", FORMS)
+                        .body(LoginBody.class, FORMS)
                         .maxBody(MAX_BODY_BYTES)
                         .anonymous()
-                        .handle(this::login),
+                        .answers(SessionState.SignedIn.class, this::login),
                 Route.delete("/session", "End the session on all nodes.")
                         .command("logout")
                         .anonymous()
-                        .handle(this::logout),
+                        .answers(RevocationResult.class, this::logout),
                 providers.start(),
                 providers.callback());
     }
 
-    private Answer show(Request request) {
+    private HttpAnswer<SessionState> show(Request request) {
         Caller caller = signedIn(request);
-        ObjectNode json =
-                caller == null
-                        ? withIssuers(
-                                Json.object()
-                                        .putNull("caller")
-                                        .put("mode", host.config().security().mode().word()))
-                        : describe(caller);
+
         HttpExchange exchange = request.exchange();
-        Answer answer = providers.withLastFailure(exchange, caller, json);
+        HttpAnswer<SessionState> answer =
+                providers.withLastFailure(
+                        exchange,
+                        caller,
+                        error -> caller == null ? signedOut(error) : describe(caller, error));
         // With the cookie of an ended session, each poll of a forgotten tab would be a failed
         // login.
         return caller == null && !session.valueIn(exchange).isEmpty()
@@ -105,15 +104,22 @@ public final class SessionRoutes {
         }
     }
 
-    private ObjectNode describe(Caller caller) {
+    private SessionState signedOut(SessionState.@Nullable LoginError error) {
+        return new SessionState.SignedOut(
+                null, host.config().security().mode().word(), providers.names(), error);
+    }
+
+    private SessionState.SignedIn describe(Caller caller, SessionState.@Nullable LoginError error) {
         CallerDescription self = caller.client().admin().access().whoAmI();
-        ObjectNode json = AccessJson.of(self);
-        json.set("rights", RightsJson.of(access.roles(self.roles())));
-        return withIssuers(
-                json.put("cluster", host.clusterId())
-                        .put("node", host.node())
-                        .put("url", brokerUrl())
-                        .put("version", host.version()));
+        return new SessionState.SignedIn(
+                CallerDetails.of(self),
+                SessionRights.of(access.roles(self.roles())),
+                host.clusterId(),
+                host.node(),
+                brokerUrl(),
+                host.version(),
+                providers.names(),
+                error);
     }
 
     private String brokerUrl() {
@@ -124,17 +130,12 @@ public final class SessionRoutes {
                 + listen.portForClients(host.port());
     }
 
-    private ObjectNode withIssuers(ObjectNode json) {
-        providers.names().forEach(json.putArray("issuers")::add);
-        return json;
-    }
-
-    private Answer login(Request request) {
+    private HttpAnswer<SessionState.SignedIn> login(Request request) {
         HttpExchange exchange = request.exchange();
         try (var _ = logins.enter(exchange.client().getAddress())) {
             String secret = startSession(exchange, request.json());
             try (Caller caller = callers.authenticate(exchange, secret)) {
-                return Answer.json(describe(caller))
+                return HttpAnswer.json(describe(caller, null))
                         .header("Set-Cookie", session.set(exchange, secret));
             }
         } catch (Refusal refusal) {
@@ -143,9 +144,10 @@ public final class SessionRoutes {
     }
 
     private String startSession(HttpExchange exchange, JsonNode body) throws Refusal {
-        String user = text(body, "user").strip();
-        String password = text(body, "password");
-        String token = text(body, "token").replace("\ufeff", "").strip();
+        LoginBody login = Json.read(body, LoginBody.class);
+        String user = Objects.requireNonNullElse(login.user(), "").strip();
+        String password = Objects.requireNonNullElse(login.password(), "");
+        String token = Objects.requireNonNullElse(login.token(), "").replace("\ufeff", "").strip();
         if (body.size() == 2 && !user.isEmpty() && !password.isEmpty()) {
             return access.login(exchange, user, password);
         }
@@ -156,19 +158,15 @@ public final class SessionRoutes {
                 "a login needs either a user and a password, or a token", "Send " + FORMS);
     }
 
-    private static String text(JsonNode body, String field) {
-        return Objects.requireNonNullElse(body.path(field).textValue(), "");
-    }
-
     /** Succeeds without a session too, so that a browser can drop an old cookie. */
-    private Answer logout(Request request) {
+    private HttpAnswer<RevocationResult> logout(Request request) {
         Caller caller = signedIn(request);
-        var ended =
+        Report<RevocationResult> ended =
                 caller == null || caller.isAnonymous()
                         ? AccessOperations.report(
                                 "anonymous", new Revocation(List.of(), Duration.ZERO))
                         : AccessOperations.report(
                                 caller.id(), caller.client().admin().access().logout());
-        return Answer.report(ended).header("Set-Cookie", session.clear(request.exchange()));
+        return HttpAnswer.report(ended).header("Set-Cookie", session.clear(request.exchange()));
     }
 }

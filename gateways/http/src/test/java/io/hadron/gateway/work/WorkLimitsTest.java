@@ -15,7 +15,6 @@ import io.hadron.client.NodeAddress;
 import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.internal.ClientTools;
-import io.hadron.client.internal.Pulling;
 import io.hadron.client.internal.SharedLoops;
 import io.hadron.client.internal.net.NodeRoutes;
 import io.hadron.client.internal.net.Relay;
