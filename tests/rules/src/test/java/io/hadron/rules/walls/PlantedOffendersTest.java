@@ -18,6 +18,7 @@ import io.hadron.core.planted.Sockets;
 import io.hadron.operations.planted.LocalOperation;
 import io.hadron.server.api.planted.FramingHandler;
 import io.hadron.server.planted.SideDoor;
+import io.hadron.server.planted.Trespasser;
 import io.hadron.storage.NosyPort;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -154,6 +155,22 @@ class PlantedOffendersTest {
         assertThat(violations("operations stay off their host", LocalOperation.class))
                 .anyMatch(line -> line.contains("LocalOperation." + method + "("))
                 .noneMatch(line -> line.contains("LocalOperation.time("));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cast", "lane", "connection"})
+    void toolsUseOneInterface(String method) {
+        assertThat(violations("tools use one interface of the client", Trespasser.class))
+                .anyMatch(line -> line.contains("Trespasser." + method + "("))
+                .noneMatch(line -> line.contains("Trespasser.allowed("));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"handlers", "admission"})
+    void protocolsStayBeforeTheDoor(String method) {
+        assertThat(violations("protocols stay before the door", Trespasser.class))
+                .anyMatch(line -> line.contains("Trespasser." + method + "("))
+                .noneMatch(line -> line.contains("Trespasser.allowed("));
     }
 
     @Test

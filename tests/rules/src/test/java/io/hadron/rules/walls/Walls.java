@@ -9,6 +9,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
@@ -74,6 +76,8 @@ final class Walls {
                 module -> rules.put(module + " hides what is below it", portsSeeNothing(module)));
         Sights.LIBRARIES.forEach(
                 (library, users) -> rules.put(library + " stays inside", library(library, users)));
+        rules.put("protocols stay before the door", protocolsStayBeforeTheDoor());
+        rules.put("tools use one interface of the client", toolsUseOneInterface());
         rules.put("one class makes a node's sockets", oneClassMakesSockets());
         rules.put("operations stay off their host", operationsStayOffTheirHost());
         rules.put("packages are null-marked", packagesAreNullMarked());
@@ -128,6 +132,39 @@ final class Walls {
                 .resideInAnyPackage("io.hadron.proto.frame..", "io.hadron.server.session..")
                 .because("every protocol uses the same operations and drivers")
                 .allowEmptyShould(true);
+    }
+
+    /** These types are public only for the packages of features. */
+    static ArchRule protocolsStayBeforeTheDoor() {
+        String parts =
+                "Table|TableRow|Call|NodeParts|AuthParts|AccessChanges|Commands|FreshMetadata"
+                        + "|PartitionLookup|ShardCalls|ReadRequests|kafkagroup\\.KafkaGroupNodes";
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage("io.hadron.server.api..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("io\\.hadron\\.server\\.api\\.(" + parts + ")")
+                .orShould()
+                .accessTargetWhere(
+                        target(
+                                fullNameMatching(
+                                        ".*\\.Admissions\\.(visit|prove|enter|renew)\\(.*")))
+                .because("handlers and their parts rely on the door's check of rights");
+    }
+
+    static ArchRule toolsUseOneInterface() {
+        var offered = ToolTypes.names();
+        DescribedPredicate<JavaClass> hidden =
+                DescribedPredicate.describe(
+                        "are not offered to tools",
+                        type -> !offered.contains(type.getBaseComponentType().getName()));
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage("io.hadron.client..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.hadron.client.internal..").and(hidden))
+                .because("the client must be free to change all that ClientTools does not offer");
     }
 
     private static ArchRule module(String module, List<String> seen) {
