@@ -1,14 +1,19 @@
 package io.hadron.ddl;
 
-import static io.hadron.ddl.ValueRule.STREAM;
-import static io.hadron.ddl.ValueRule.TEXT;
-import static io.hadron.ddl.ValueRule.duration;
-import static io.hadron.ddl.ValueRule.number;
-import static io.hadron.ddl.ValueRule.word;
+import static io.hadron.core.fields.ValueType.STREAM_NAME;
+import static io.hadron.core.fields.ValueType.number;
+import static io.hadron.ddl.WorkField.optional;
+import static io.hadron.ddl.WorkField.recent;
+import static io.hadron.ddl.WorkField.required;
+import static io.hadron.ddl.WorkValues.TEXT;
+import static io.hadron.ddl.WorkValues.duration;
+import static io.hadron.ddl.WorkValues.rule;
+import static io.hadron.ddl.WorkValues.word;
 
+import io.hadron.core.fields.ValueType;
 import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.StatusCodes;
-import io.hadron.core.model.WorkerLevel;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,15 +24,20 @@ import org.jspecify.annotations.Nullable;
  * them.
  */
 public final class BuiltInTypes {
-    /**
-     * @param recent whether older workers would ignore it; see {@link WorkerLevel}
-     */
-    record Setting(String name, boolean required, ValueRule rule, boolean recent) {}
 
     /**
      * @param field the field that names the type: source, sink or run
      */
-    record BuiltIn(String field, String name, Set<Trait> traits, List<Setting> settings) {}
+    record BuiltIn(String field, String name, Set<Trait> traits, List<WorkField> settings) {
+        /** Users had the name rabbitmq before Hadron had the type. */
+        boolean mayBePlugin() {
+            return name.equals("rabbitmq");
+        }
+
+        boolean fits(Kind kind) {
+            return traits.contains(kind == Kind.JOB ? Trait.FOR_JOBS : Trait.FOR_CONNECTORS);
+        }
+    }
 
     enum Trait {
         FOR_CONNECTORS,
@@ -39,50 +49,87 @@ public final class BuiltInTypes {
     private static final Set<Trait> REMOTE = Set.of(Trait.FOR_CONNECTORS, Trait.NEEDS_ACCOUNT);
     private static final Set<Trait> JOBS = Set.of(Trait.FOR_JOBS);
 
-    private static final Setting POLL = optional("poll", duration("1ms", "7d"));
-    private static final Setting START = optional("start", ValueRule::start);
-    private static final Setting ON_LOSS = optional("onLoss", word("park", "continue"));
-    private static final Setting HTTP_PATH = optional("path", ValueRule::httpPath);
-    private static final Setting TIME_FORMAT = recent("timeFormat", ValueRule::timeFormat);
-    private static final Setting PATH = optional("path", _ -> {});
+    private static final WorkField POLL =
+            optional("poll", duration("1ms", "7d"), "The time between two looks for new input.");
+    private static final WorkField START =
+            optional("start", rule(WorkValues::start), "first, latest or a time.");
+    private static final WorkField ON_LOSS =
+            optional(
+                    "onLoss", word("park", "continue"), "What follows if unread records are gone.");
+    private static final WorkField HTTP_PATH =
+            optional("path", rule(WorkValues::httpPath), "A path below the account's endpoint.");
+    private static final WorkField TIME_FORMAT =
+            recent(
+                    "timeFormat",
+                    rule(WorkValues::timeFormat),
+                    "The form of times, such as d/M/yyyy.");
+    private static final WorkField PATH =
+            optional("path", ValueType.TEXT, "A folder or file below --files, or in the bucket.");
 
     /** The settings that workers read for every source, also for a plugin. */
-    static final List<Setting> LISTING =
+    static final List<WorkField> LISTING =
             List.of(
                     POLL,
-                    optional("maxAge", duration("1s", "36000d")),
-                    optional("maxFiles", number(1, Dedupe.MAX_IDS)));
+                    optional("maxAge", duration("1s", "36000d"), "Older files are left out."),
+                    optional(
+                            "maxFiles",
+                            number(1, Dedupe.MAX_IDS),
+                            "The most files that are remembered."));
 
     /** The options of {@code pub} that shape a record. */
-    static final List<Setting> RECORDS =
+    static final List<WorkField> RECORDS =
             List.of(
-                    recent("key", TEXT),
-                    recent("keyField", TEXT),
-                    recent("keySeparator", ValueRule::notEmpty),
-                    recent("idField", TEXT),
-                    recent("timeField", TEXT),
+                    recent("key", TEXT, "The key of all records."),
+                    recent("keyField", TEXT, "The JSON field or CSV column with the key."),
+                    recent(
+                            "keySeparator",
+                            rule(WorkValues::notEmpty),
+                            "The text between key and value."),
+                    recent("idField", TEXT, "The JSON field or CSV column with the id."),
+                    recent("timeField", TEXT, "The JSON field or CSV column with the time."),
                     TIME_FORMAT,
-                    recent("type", TEXT));
+                    recent("type", TEXT, "Records become CloudEvents of this type."));
 
-    private static final List<Setting> FILES =
+    private static final List<WorkField> FILES =
             plus(
                     Stream.concat(LISTING.stream(), RECORDS.stream()).toList(),
                     PATH,
-                    optional("match", TEXT),
-                    optional("settle", duration("0s", "7d")),
-                    optional("format", word("lines", "csv", "whole")),
-                    optional("after", word("keep", "delete")),
-                    optional("skipLines", number(0, 1_000_000)),
-                    recent("charset", ValueRule::charset),
-                    recent("columns", ValueRule::columns),
-                    recent("separator", ValueRule::separator),
-                    recent("order", word("any", "name")),
-                    recent("finishAfter", duration("0s", "7d")));
+                    optional("match", TEXT, "A pattern of file names, such as *.csv."),
+                    optional(
+                            "settle",
+                            duration("0s", "7d"),
+                            "How long a new file must be unchanged."),
+                    optional(
+                            "format",
+                            word("lines", "csv", "whole"),
+                            "How a file is split into records."),
+                    optional("after", word("keep", "delete"), "What happens to a finished file."),
+                    optional(
+                            "skipLines",
+                            number(0, 1_000_000),
+                            "For csv: the lines above the header."),
+                    recent(
+                            "charset",
+                            rule(WorkValues::charset),
+                            "For files without a byte-order mark."),
+                    recent(
+                            "columns",
+                            rule(WorkValues::columns),
+                            "For csv without a header: the names."),
+                    recent("separator", rule(WorkValues::separator), "For csv: one character."),
+                    recent("order", word("any", "name"), "With name, one file is read at a time."),
+                    recent(
+                            "finishAfter",
+                            duration("0s", "7d"),
+                            "A file is finished when it is unchanged for this long."));
 
-    private static final List<Setting> LISTENER =
-            plus(RECORDS, optional("host", TEXT), required("port", number(0, 65_535)));
+    private static final List<WorkField> LISTENER =
+            plus(
+                    RECORDS,
+                    optional("host", TEXT, "The address to listen on."),
+                    required("port", number(0, 65_535), "0 chooses a free port."));
 
-    private static final List<Setting> OUTBOX =
+    private static final List<WorkField> OUTBOX =
             plus(
                     Stream.of(
                                     "id",
@@ -95,32 +142,58 @@ public final class BuiltInTypes {
                                     "published",
                                     "error",
                                     "order")
-                            .map(column -> optional("columns." + column, TEXT))
+                            .map(column ->
+                                    optional(
+                                            "columns." + column,
+                                            TEXT,
+                                            "The column for the " + column + "."))
                             .toList(),
-                    optional("table", TEXT),
-                    optional("after", word("delete", "mark")),
-                    optional("batch", number(1, 10_000)),
-                    optional("poll", duration("1ms", "1h")),
-                    optional("timeZone", ValueRule::zone),
-                    optional("largeObjects", word("true", "false")),
-                    optional("cloudEvents.type", TEXT),
-                    optional("cloudEvents.source", TEXT),
-                    optional("cloudEvents.contentType", TEXT));
+                    optional("table", TEXT, "NAME or SCHEMA.NAME."),
+                    optional("after", word("delete", "mark"), "What happens to a published row."),
+                    optional("batch", number(1, 10_000), "The rows that are read at a time."),
+                    optional("poll", duration("1ms", "1h"), "The longest wait for new rows."),
+                    optional("timeZone", ValueType.ZONE, "The zone of times without one."),
+                    optional(
+                            "largeObjects",
+                            word("true", "false"),
+                            "Whether the data column names large objects."),
+                    optional("cloudEvents.type", TEXT, "The type of rows without one."),
+                    optional("cloudEvents.source", TEXT, "The source of all events."),
+                    optional("cloudEvents.contentType", TEXT, "The content type of all events."));
 
-    private static final List<BuiltIn> ALL =
+    static final List<BuiltIn> ALL =
             List.of(
                     source("directory", Set.of(Trait.FOR_CONNECTORS, Trait.FOR_JOBS), FILES),
-                    source("s3", Set.of(Trait.values()), plus(FILES, required("bucket", TEXT))),
+                    source(
+                            "s3",
+                            Set.of(Trait.values()),
+                            plus(FILES, required("bucket", TEXT, "The bucket."))),
                     source(
                             "kinesis",
                             REMOTE,
-                            plus(RECORDS, required("stream", TEXT), START, POLL, ON_LOSS)),
+                            plus(
+                                    RECORDS,
+                                    required("stream", TEXT, "The stream to read."),
+                                    START,
+                                    POLL,
+                                    ON_LOSS)),
                     source(
                             "kafka",
                             REMOTE,
-                            plus(RECORDS, required("topic", TEXT), START, POLL, ON_LOSS)),
-                    source("sqs", REMOTE, plus(RECORDS, required("queue", TEXT), POLL)),
-                    source("rabbitmq", REMOTE, plus(RECORDS, required("queue", TEXT), POLL)),
+                            plus(
+                                    RECORDS,
+                                    required("topic", TEXT, "The topic."),
+                                    START,
+                                    POLL,
+                                    ON_LOSS)),
+                    source(
+                            "sqs",
+                            REMOTE,
+                            plus(RECORDS, required("queue", TEXT, "The queue."), POLL)),
+                    source(
+                            "rabbitmq",
+                            REMOTE,
+                            plus(RECORDS, required("queue", TEXT, "The queue."), POLL)),
                     source(
                             "http",
                             REMOTE,
@@ -128,50 +201,96 @@ public final class BuiltInTypes {
                                     RECORDS,
                                     HTTP_PATH,
                                     POLL,
-                                    recent("pages", word("follow", "first")))),
+                                    recent(
+                                            "pages",
+                                            word("follow", "first"),
+                                            "Whether further pages are read."))),
                     source(
                             "tcp",
                             LOCAL,
                             plus(
                                     LISTENER,
-                                    optional("maxConnections", number(1, 100_000)),
-                                    recent("framing", word("auto", "lines", "octets", "nul")))),
+                                    optional(
+                                            "maxConnections",
+                                            number(1, 100_000),
+                                            "Further senders wait."),
+                                    recent(
+                                            "framing",
+                                            word("auto", "lines", "octets", "nul"),
+                                            "How messages are separated."))),
                     source("udp", LOCAL, LISTENER),
                     source("outbox", REMOTE, OUTBOX),
                     source(
                             "changes",
                             LOCAL,
                             List.of(
-                                    required("stream", STREAM),
-                                    required("id", TEXT),
-                                    required("revision", TEXT),
-                                    optional("format", word("number", "text", "time", "version")),
-                                    optional("changed", TEXT),
+                                    required("stream", STREAM_NAME, "The stream to read."),
+                                    required("id", TEXT, "The field with the entity's id."),
+                                    required("revision", TEXT, "The field with its revision."),
+                                    optional(
+                                            "format",
+                                            word("number", "text", "time", "version"),
+                                            "How revisions are compared."),
+                                    optional("changed", TEXT, "The watched fields."),
                                     TIME_FORMAT)),
-                    source("stream", JOBS, List.of(required("stream", STREAM))),
+                    source(
+                            "stream",
+                            JOBS,
+                            List.of(required("stream", STREAM_NAME, "The stream to read."))),
                     sink(
                             "webhook",
                             HTTP_PATH,
-                            optional("contentType", TEXT),
-                            recent("method", word("POST", "PUT", "PATCH", "DELETE")),
-                            recent("idempotencyKey", word("plain", "quoted")),
-                            recent("doneOn", StatusCodes::parse),
-                            recent("parkOn", StatusCodes::parse),
-                            recent("retryOn", StatusCodes::parse),
-                            recent("stopOn", StatusCodes::parse)),
+                            optional("contentType", TEXT, "By default that of the record."),
+                            recent(
+                                    "method",
+                                    word("POST", "PUT", "PATCH", "DELETE"),
+                                    "By default POST."),
+                            recent(
+                                    "idempotencyKey",
+                                    word("plain", "quoted"),
+                                    "The form of the header Idempotency-Key."),
+                            recent(
+                                    "doneOn",
+                                    rule(StatusCodes::parse),
+                                    "Status codes that mean success."),
+                            recent(
+                                    "parkOn",
+                                    rule(StatusCodes::parse),
+                                    "Status codes that park the record."),
+                            recent(
+                                    "retryOn",
+                                    rule(StatusCodes::parse),
+                                    "Status codes that cause a retry."),
+                            recent(
+                                    "stopOn",
+                                    rule(StatusCodes::parse),
+                                    "Status codes that park the sink.")),
                     sink(
                             "s3",
-                            required("bucket", TEXT),
+                            required("bucket", TEXT, "The bucket."),
                             PATH,
-                            optional("format", word("lines", "ndjson")),
-                            optional("flush", duration("1ms", "1h"))),
-                    sink("sqs", required("queue", TEXT)),
-                    sink("kafka", required("topic", TEXT), optional("idempotencyHeader", TEXT)),
+                            optional("format", word("lines", "ndjson"), "The form of the objects."),
+                            optional(
+                                    "flush",
+                                    duration("1ms", "1h"),
+                                    "The longest wait before an object is written.")),
+                    sink("sqs", required("queue", TEXT, "The queue.")),
+                    sink(
+                            "kafka",
+                            required("topic", TEXT, "The topic."),
+                            optional(
+                                    "idempotencyHeader",
+                                    TEXT,
+                                    "The header that gets an idempotency key.")),
                     new BuiltIn(
                             "run",
                             "wordcount",
                             JOBS,
-                            List.of(optional("sleep", duration("0s", "7d")))));
+                            List.of(
+                                    optional(
+                                            "sleep",
+                                            duration("0s", "7d"),
+                                            "A pause in each task, for trials."))));
 
     private BuiltInTypes() {}
 
@@ -191,27 +310,15 @@ public final class BuiltInTypes {
                 .orElse(null);
     }
 
-    private static BuiltIn source(String name, Set<Trait> traits, List<Setting> settings) {
+    private static BuiltIn source(String name, Set<Trait> traits, List<WorkField> settings) {
         return new BuiltIn("source", name, traits, settings);
     }
 
-    private static BuiltIn sink(String name, Setting... settings) {
+    private static BuiltIn sink(String name, WorkField... settings) {
         return new BuiltIn("sink", name, REMOTE, List.of(settings));
     }
 
-    private static Setting required(String name, ValueRule rule) {
-        return new Setting(name, true, rule, false);
-    }
-
-    private static Setting optional(String name, ValueRule rule) {
-        return new Setting(name, false, rule, false);
-    }
-
-    private static Setting recent(String name, ValueRule rule) {
-        return new Setting(name, false, rule, true);
-    }
-
-    private static List<Setting> plus(List<Setting> common, Setting... more) {
+    private static List<WorkField> plus(List<WorkField> common, WorkField... more) {
         return Stream.concat(Stream.of(more), common.stream()).toList();
     }
 }

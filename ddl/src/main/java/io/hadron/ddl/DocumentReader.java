@@ -1,27 +1,20 @@
 package io.hadron.ddl;
 
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.planner.SystemDocuments;
-import io.hadron.core.model.DataSize;
+import io.hadron.core.fields.KindDefinition;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.FileText;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
-import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.ProblemCode;
-import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.Spec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -111,19 +104,17 @@ final class DocumentReader {
         Labels labels = labels(metadata.mapping("labels"));
         metadata.finish();
         FieldReader spec = fields.mapping("spec");
-        Optional<DesiredObject> object =
-                ref.flatMap(name -> object(name, labels, spec, new Origin(fields.place(), places)));
-        if (ref.isEmpty()) {
-            object(
-                    ObjectRef.parse(kind.inNamespace() ? kind + "/x/x" : kind + "/x"),
-                    labels,
-                    spec,
-                    Origin.NONE);
-        }
+        // A document with a wrong name still gets the problems of its spec.
+        ObjectRef self =
+                ref.orElseGet(() -> new ObjectRef(kind, kind.inNamespace() ? "x" : "", "x"));
+        Optional<Spec> read = spec(self, spec).filter(_ -> ref.isPresent());
         spec.finish();
         fields.finish();
         // The places of nested fields are known only now.
-        object = object.map(read -> read.withOrigin(new Origin(fields.place(), places)));
+        Origin origin = new Origin(fields.place(), places);
+        Optional<DesiredObject> object =
+                read.map(found ->
+                        new DesiredObject(self, labels, found, omitted(kind, spec), origin));
         object.map(SystemDocuments::problem)
                 .ifPresent(found ->
                         problems.add(found.code(), found.place(), found.message(), found.advice()));
@@ -218,55 +209,17 @@ final class DocumentReader {
         return new Labels(labels);
     }
 
-    private static Optional<DesiredObject> object(
-            ObjectRef ref, Labels labels, FieldReader spec, Origin origin) {
-        return switch (ref.kind()) {
-            case NAMESPACE -> {
-                FieldReader quota = spec.mapping("quota");
-                Integer partitions = quota.integer("partitions", 0, Integer.MAX_VALUE).orElse(null);
-                DataSize disk = quota.size("disk").orElse(null);
-                quota.finish();
-                yield Optional.of(
-                        new DesiredNamespace(
-                                ref.namespaceName(), labels, partitions, disk, origin));
-            }
-            case STREAM -> {
-                QualifiedName name = ref.qualified();
-                yield StreamFields.read(spec, name)
-                        .map(wish -> new DesiredStream(name, labels, wish, origin));
-            }
-            case GROUP -> {
-                QualifiedName name = ref.qualified();
-                yield GroupFields.read(spec)
-                        .map(group -> new DesiredGroup(name, labels, group, origin));
-            }
-            case PIPELINE -> {
-                Optional<PipelineSpec> read = PipelineFields.read(spec, ref.namespaceName());
-                boolean mirror = spec.flag("mirror").orElse(false);
-                yield read.map(pipeline ->
-                        new DesiredObject.DesiredPipeline(
-                                ref.qualified(), labels, pipeline, mirror, origin));
-            }
-            case ROLE ->
-                    Optional.of(new DesiredRole(ref.name(), labels, RoleFields.read(spec), origin));
-            case SCHEDULE ->
-                    ScheduleFields.read(spec)
-                            .map(times ->
-                                    new DesiredSchedule(ref.qualified(), labels, times, origin));
-            case LINK ->
-                    MirrorFields.readLink(spec)
-                            .map(link -> new DesiredLink(ref.name(), labels, link, origin));
-            case ISSUER ->
-                    IssuerFields.read(spec)
-                            .map(issuer -> new DesiredIssuer(ref.name(), labels, issuer, origin));
-            case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
-                    Optional.of(
-                            new DesiredWork(
-                                    ref.qualified(),
-                                    labels,
-                                    WorkFields.read(ref.kind(), spec),
-                                    origin));
-            case USER, TOKEN -> Optional.empty();
-        };
+    private static Optional<Spec> spec(ObjectRef ref, FieldReader spec) {
+        return ref.kind().isWork()
+                ? Optional.of(WorkReader.read(ref.kind(), spec))
+                : KindDefinition.of(ref.kind()).read(new SpecReader(spec), ref);
+    }
+
+    private static OmittedCounts omitted(Kind kind, FieldReader spec) {
+        return kind == Kind.STREAM
+                ? new OmittedCounts(
+                        !spec.has(StreamFields.PARTITIONS.name()),
+                        !spec.has(StreamFields.REPLICAS.name()))
+                : OmittedCounts.NONE;
     }
 }

@@ -1,6 +1,7 @@
 package io.hadron.ddl;
 
-import io.hadron.core.model.DataSize;
+import io.hadron.core.fields.ValueShape;
+import io.hadron.core.fields.ValueType;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.Place;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -115,51 +115,23 @@ public final class FieldReader {
     }
 
     public Optional<Integer> integer(String name, int min, int max) {
-        return scalar(name)
-                .flatMap(scalar -> {
-                    Optional<Integer> value = parsed(scalar, min, max);
-                    if (value.isEmpty()) {
-                        problem(
-                                name,
-                                "must be a whole number from "
-                                        + min
-                                        + " to "
-                                        + max
-                                        + ", found "
-                                        + Names.quoted(scalar.text()));
-                    }
-                    return value;
-                });
+        return value(name, ValueType.number(min, max));
     }
 
     public Optional<Duration> duration(String name) {
         return parsed(name, DurationText::parse);
     }
 
-    Optional<Boolean> flag(String name) {
-        return parsed(
-                name,
-                text -> {
-                    if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-                        throw new IllegalArgumentException(
-                                "must be true or false, found " + Names.quoted(text));
-                    }
-                    return Boolean.parseBoolean(text);
-                });
-    }
-
     /**
-     * Reads one of two words. Returns false for the usual one, and if the field is absent or wrong.
+     * Reads a value whether it is quoted or not, because templates and spreadsheets quote numbers.
      */
-    boolean chooses(String name, String special, String usual) {
-        Set<String> words = new TreeSet<>(List.of(special, usual));
-        return word(name, text -> Optional.of(text).filter(words::contains), words)
-                .filter(special::equals)
-                .isPresent();
-    }
-
-    Optional<DataSize> size(String name) {
-        return parsed(name, DataSize::parse);
+    <T> Optional<T> value(String name, ValueType<T> type) {
+        return type.shape() instanceof ValueShape.Words(List<String> words)
+                ? word(
+                        name,
+                        text -> Optional.of(text).filter(words::contains).map(type.parser()),
+                        new LinkedHashSet<>(words))
+                : parsed(name, type.parser());
     }
 
     /**
@@ -402,15 +374,6 @@ public final class FieldReader {
             return Optional.empty();
         }
         return Optional.of(scalar);
-    }
-
-    private static Optional<Integer> parsed(YamlNode.Scalar scalar, int min, int max) {
-        // Accepts quoted numbers, because templates and spreadsheets write them.
-        if (!scalar.text().matches("[0-9]{1,10}")) {
-            return Optional.empty();
-        }
-        long value = Long.parseLong(scalar.text());
-        return value < min || value > max ? Optional.empty() : Optional.of((int) value);
     }
 
     private String pathOf(String name) {

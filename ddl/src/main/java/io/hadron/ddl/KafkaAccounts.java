@@ -37,9 +37,9 @@ public final class KafkaAccounts {
         Map<ObjectRef, Origin> given = new HashMap<>();
         view.work().forEach(info -> specs.put(info.ref(), info.spec()));
         for (DesiredObject document : documents) {
-            if (document instanceof DesiredObject.DesiredWork work) {
-                specs.put(work.ref(), work.spec());
-                given.put(work.ref(), work.origin());
+            if (document.spec() instanceof WorkSpec work) {
+                specs.put(document.ref(), work);
+                given.put(document.ref(), document.origin());
             }
         }
         List<Problem> problems = new ArrayList<>();

@@ -31,7 +31,7 @@ record RecordFieldRules(TextFields section, Map<String, String> texts) {
                     true,
                     "only a Connector has this setting",
                     Stream.concat(
-                                    BuiltInTypes.RECORDS.stream().map(BuiltInTypes.Setting::name),
+                                    BuiltInTypes.RECORDS.stream().map(WorkField::name),
                                     Stream.of("order", "finishAfter"))
                             .toArray(String[]::new));
         }

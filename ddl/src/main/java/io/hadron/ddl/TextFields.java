@@ -1,10 +1,11 @@
 package io.hadron.ddl;
 
+import io.hadron.core.fields.ValueShape;
+import io.hadron.core.fields.ValueType;
 import io.hadron.core.model.WorkerLevel;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Checks the fields of a mapping, and copies them to the texts of a {@link WorkSpec}. */
@@ -19,27 +20,29 @@ final class TextFields {
         this.texts = texts;
     }
 
-    TextFields section(String name) {
+    TextFields section(WorkField field) {
+        String name = field.name();
         return new TextFields(reader.mapping(name).flat(), name + ".", texts);
     }
 
-    void optional(String name, ValueRule rule) {
-        Optional<String> text =
-                rule instanceof ValueRule.Words(List<String> words)
-                        ? reader.word(
-                                name,
-                                word -> Optional.of(word).filter(words::contains),
-                                new LinkedHashSet<>(words))
-                        : reader.text(name);
-        text.ifPresent(value -> copy(name, value, rule));
+    /** Reads a field, without asking whether it is required. */
+    void read(WorkField field) {
+        optional(field.name(), field.type());
     }
 
-    void read(List<BuiltInTypes.Setting> settings) {
-        for (BuiltInTypes.Setting setting : settings) {
+    private void optional(String name, ValueType<?> type) {
+        // A wrong word gets a hint. Other values are first searched for secrets.
+        if (!(type.shape() instanceof ValueShape.Words) || reader.value(name, type).isPresent()) {
+            reader.text(name).ifPresent(value -> copy(name, value, type));
+        }
+    }
+
+    void read(List<WorkField> settings) {
+        for (WorkField setting : settings) {
             if (setting.required()) {
                 reader.require(setting.name());
             }
-            optional(setting.name(), setting.rule());
+            read(setting);
             if (setting.recent() && reader.has(setting.name())) {
                 texts.put(WorkerLevel.FIELD, WorkerLevel.VALUE);
             }
@@ -47,7 +50,7 @@ final class TextFields {
     }
 
     /** Reads settings whose names only a plugin knows. The known ones keep their rules. */
-    void readFree(List<BuiltInTypes.Setting> known) {
+    void readFree(List<WorkField> known) {
         read(known);
         for (String name : reader.names()) {
             if (known.stream().anyMatch(setting -> setting.name().equals(name))) {
@@ -56,14 +59,14 @@ final class TextFields {
             if (SecretText.isSecretName(name)) {
                 refuseSecret(name);
             } else {
-                optional(name, _ -> ValueRule.NAME.check(name));
+                optional(name, WorkValues.rule(_ -> WorkValues.name(name)));
             }
         }
     }
 
     /** Reads all fields, each with the rule for its name. */
-    void readEach(Function<String, ValueRule> rules) {
-        reader.names().forEach(name -> optional(name, rules.apply(name)));
+    void readEach(Function<String, Consumer<String>> rules) {
+        reader.names().forEach(name -> optional(name, WorkValues.rule(rules.apply(name))));
     }
 
     void problem(String name, String message, String advice) {
@@ -74,14 +77,14 @@ final class TextFields {
         reader.finish();
     }
 
-    private void copy(String name, String value, ValueRule rule) {
+    private void copy(String name, String value, ValueType<?> type) {
         if (SecretText.holdsSecret(value)) {
             refuseSecret(name);
         } else if (value.length() > DdlLimits.MAX_SCALAR) {
             reader.problem(name, "has more than " + DdlLimits.MAX_SCALAR + " characters");
         } else {
             try {
-                rule.check(value);
+                var _ = type.parser().apply(value);
                 texts.put(prefix + name, value);
             } catch (IllegalArgumentException e) {
                 reader.problem(name, String.valueOf(e.getMessage()));

@@ -1,225 +1,115 @@
 package io.hadron.ddl;
 
+import static io.hadron.core.fields.ValueType.NAME;
+import static io.hadron.core.fields.ValueType.STREAM_NAME;
+import static io.hadron.core.fields.ValueType.number;
+import static io.hadron.ddl.WorkField.optional;
+import static io.hadron.ddl.WorkField.required;
+import static io.hadron.ddl.WorkValues.duration;
+import static io.hadron.ddl.WorkValues.rule;
+import static io.hadron.ddl.WorkValues.word;
+
+import io.hadron.core.fields.ValueShape;
+import io.hadron.core.fields.ValueType;
 import io.hadron.core.model.CodeRef;
-import io.hadron.core.model.Kind;
-import io.hadron.core.model.Labels;
 import io.hadron.core.model.MirrorSpec;
-import io.hadron.core.model.Names;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Skips;
-import io.hadron.core.model.WorkSpec;
-import io.hadron.core.model.WorkerLevel;
-import io.hadron.ddl.BuiltInTypes.BuiltIn;
-import io.hadron.ddl.BuiltInTypes.Trait;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/** Reads the spec of a connector, job, account or plugin. */
-final class WorkFields {
-    private static final int MAX_PARALLEL = 10_000;
-    private static final int MAX_ATTEMPTS = 1_000;
+/** The fields of connectors, jobs, accounts and plugins. {@link WorkReader} has their rules. */
+public final class WorkFields {
+    private static final ValueType<String> CODE = rule(CodeRef::parse);
 
-    private final Kind kind;
-    private final FieldReader spec;
-    private final SortedMap<String, String> texts = new TreeMap<>();
-    private final TextFields fields;
+    public static final WorkField SOURCE =
+            optional("source", CODE, "The type or plugin that reads the input.");
+    public static final WorkField SINK =
+            optional("sink", CODE, "The type or plugin that gets the records.");
+    public static final WorkField STAGE =
+            optional("stage", rule(WorkValues::stage), "The PIPELINE/STAGE that run works on.");
+    public static final WorkField RUN = optional("run", CODE, "The code that handles each task.");
+    public static final WorkField INPUT =
+            optional("input", STREAM_NAME, "The stream that a sink reads.");
+    public static final WorkField ORDERING =
+            optional(
+                    "ordering", word("none", "key"), "Whether a sink keeps the order of each key.");
+    public static final WorkField RESET =
+            optional("reset", rule(WorkValues::reset), "Written by: hadron connector reset.");
+    public static final WorkField SKIP =
+            optional(Skips.FIELD, rule(Skips::parse), "Written by: hadron connector skip.");
+    public static final WorkField MIRROR =
+            section("mirror", "Follows a connector of another cluster.");
+    public static final WorkField JOB =
+            section("job", "With sink: job, the job that is submitted for each record.");
+    public static final WorkField OUTPUT =
+            optional("output", STREAM_NAME, "The stream that gets the records.");
+    public static final WorkField ACCOUNT =
+            optional(
+                    "account",
+                    NAME,
+                    "The Account with the address and secrets of the other system.");
+    public static final WorkField PARALLEL =
+            optional(
+                    "parallel",
+                    number(1, 10_000),
+                    "Tasks at a time; for a sink, calls on each worker.");
+    public static final WorkField RATE =
+            optional(
+                    "rate",
+                    rule(WorkValues::rate),
+                    "The most calls a second, in the whole cluster.");
+    public static final WorkField TIMEOUT =
+            optional("timeout", duration("100ms", "7d"), "The longest turn, call or attempt.");
+    public static final WorkField WORKERS =
+            section("workers", "The labels that a worker must have.");
+    public static final WorkField CONFIG =
+            section("config", "The settings of the source, sink or account.");
+    public static final WorkField SETTINGS = section("settings", "The settings of the code.");
+    public static final WorkField ATTEMPTS =
+            optional("attempts", number(1, 1_000), "The attempts of each task.");
+    public static final WorkField LOCK =
+            optional("lock", NAME, "Waits for older jobs with this lock.");
+    public static final WorkField KEEP =
+            optional(
+                    "keep",
+                    duration("1s", "36500d"),
+                    "The time from the job's end to its deletion.");
+    public static final WorkField ENDPOINT =
+            optional(
+                    "endpoint",
+                    rule(WorkValues::endpoint),
+                    "The address, without user and password.");
+    public static final WorkField REGION = optional("region", NAME, "The region at AWS.");
+    public static final WorkField CREDENTIALS =
+            optional(
+                    "credentials",
+                    word("secrets", "ambient"),
+                    "With ambient, the worker uses its own rights at AWS.");
+    public static final WorkField SECRETS =
+            section("secrets", "For each secret, the name of a file in the workers' --secrets.");
+    public static final WorkField SHA256 =
+            optional("sha256", rule(CodeRef::checkVersion), "The version. Written by a push.");
+    public static final WorkField SIZE =
+            optional("size", number(0, Integer.MAX_VALUE), "The bytes. Written by a push.");
+    public static final WorkField TYPES =
+            optional("types", ValueType.TEXT, "The types that it offers. Written by a push.");
+    public static final WorkField RESTORE =
+            optional("restore", rule(MirrorSpec.Restored::new), "Written by a running restore.");
+    public static final WorkField MIRROR_LINK =
+            required("link", NAME, "The link to that cluster.").in(MIRROR);
+    public static final WorkField MIRROR_ID =
+            required("id", number(1, Integer.MAX_VALUE), "The connector's id there.").in(MIRROR);
 
-    private WorkFields(Kind kind, FieldReader spec) {
-        this.kind = kind;
-        this.spec = spec;
-        this.fields = new TextFields(spec, "", texts);
-    }
+    // The single values of each kind. The reader and the schema take a new one from here.
+    static final List<WorkField> OF_CONNECTOR = List.of(INPUT, ORDERING, RESET, SKIP);
+    static final List<WorkField> OF_JOB = List.of(ATTEMPTS, LOCK, KEEP);
+    static final List<WorkField> OF_BOTH = List.of(OUTPUT, ACCOUNT, PARALLEL, RATE, TIMEOUT);
+    static final List<WorkField> OF_ACCOUNT = List.of(ENDPOINT, REGION, CREDENTIALS, RATE);
+    static final List<WorkField> OF_PLUGIN = List.of(SHA256, SIZE, TYPES);
 
-    static WorkSpec read(Kind kind, FieldReader spec) {
-        WorkFields read = new WorkFields(kind, spec);
-        switch (kind) {
-            case CONNECTOR -> read.connector();
-            case JOB -> read.job();
-            case ACCOUNT -> read.account();
-            case PLUGIN -> read.plugin();
-            case NAMESPACE, STREAM, GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER, LINK, SCHEDULE ->
-                    throw new IllegalArgumentException("not a kind of workers: " + kind);
-        }
-        if (kind != Kind.ACCOUNT) {
-            read.fields.optional("restore", MirrorSpec.Restored::new);
-        }
-        return new WorkSpec(kind, read.texts);
-    }
+    private WorkFields() {}
 
-    private void connector() {
-        BuiltIn source = type("source");
-        BuiltIn sink = type("sink");
-        fields.optional("stage", ValueRule::stage);
-        BuiltIn run = type("run");
-        fields.optional("input", ValueRule.STREAM);
-        fields.optional("ordering", ValueRule.word("none", "key"));
-        fields.optional("reset", ValueRule::reset);
-        fields.optional(Skips.FIELD, Skips::parse);
-        mirror();
-        submittedJob();
-        common();
-        settings("config", source != null ? source : sink);
-        if (spec.has("source")) {
-            spec.require("output");
-            refuse("a source", "sink", "stage", "run", "input", "ordering");
-        } else if (spec.has("sink")) {
-            spec.require("input");
-            refuse("a sink", "stage", "run", "reset", Skips.FIELD);
-        } else if (spec.has("stage") || spec.has("run")) {
-            spec.require("stage");
-            spec.require("run");
-            refuse("a stage handler", "input", "output", "ordering", "reset", Skips.FIELD);
-        } else {
-            spec.require(spec.has("input") ? "sink" : "source");
-        }
-        if (source != null || sink != null) {
-            refuse("a built-in type", "settings");
-        }
-        settings("settings", run);
-    }
-
-    /** Without the section, {@code job} names a plugin, as it did before the built-in sink. */
-    private void submittedJob() {
-        FieldReader job = spec.mapping("job");
-        if (!spec.has("job")) {
-            return;
-        }
-        WorkFields nested = new WorkFields(Kind.JOB, job);
-        nested.job();
-        texts.put(WorkerLevel.FIELD, WorkerLevel.VALUE);
-        job.finish();
-        nested.texts.forEach((path, value) -> texts.put("job." + path, value));
-        if (!"job".equals(texts.get("sink"))) {
-            spec.problem("job", "only the sink job has this field", "write sink: job");
-        }
-        refuse("the sink job", "account", "config", "settings", "output");
-    }
-
-    private void mirror() {
-        FieldReader mirror = spec.mapping("mirror");
-        if (spec.has("mirror")) {
-            mirror.require("link");
-            mirror.require("id");
-            TextFields origin = new TextFields(mirror, "mirror.", texts);
-            origin.optional("link", ObjectName::plain);
-            origin.optional("id", ValueRule.number(1, Integer.MAX_VALUE));
-            origin.finish();
-            refuse("a following connector", "restore");
-        }
-    }
-
-    private void job() {
-        spec.require("run");
-        spec.require("source");
-        BuiltIn run = type("run");
-        TextFields config = settings("config", type("source"));
-        settings("settings", run);
-        common();
-        fields.optional("attempts", ValueRule.number(1, MAX_ATTEMPTS));
-        fields.optional("lock", ValueRule.NAME);
-        fields.optional("keep", ValueRule.duration("1s", "36500d"));
-        if ("delete".equals(texts.get("config.after"))) {
-            config.problem(
-                    "after",
-                    "a job cannot delete its input, since its tasks may be repeated",
-                    "remove it");
-        }
-    }
-
-    private void common() {
-        fields.optional("output", ValueRule.STREAM);
-        fields.optional("account", ValueRule.NAME);
-        fields.optional("parallel", ValueRule.number(1, MAX_PARALLEL));
-        fields.optional("rate", ValueRule::rate);
-        fields.optional("timeout", ValueRule.duration("100ms", "7d"));
-        fields.section("workers")
-                .readEach(key -> value -> new Labels(new TreeMap<>(Map.of(key, value))));
-    }
-
-    private void account() {
-        fields.optional("endpoint", ValueRule::endpoint);
-        fields.optional("region", ValueRule.NAME);
-        fields.optional("credentials", ValueRule.word("secrets", "ambient"));
-        fields.optional("rate", ValueRule::rate);
-        fields.section("secrets").readEach(name -> file -> checkSecret(name, file));
-        fields.section("config").readFree(List.of());
-    }
-
-    /** The message omits the value, which may be the secret itself. */
-    private static void checkSecret(String name, String file) {
-        ValueRule.NAME.check(name);
-        if (Names.objectProblem(file) != null) {
-            throw new IllegalArgumentException(
-                    "must be the name of a file in the workers' --secrets, not the secret: 1 to 100 of a-z A-Z 0-9 - _ .");
-        }
-    }
-
-    private void plugin() {
-        fields.optional("sha256", CodeRef::checkVersion);
-        fields.optional("size", ValueRule.number(0, Integer.MAX_VALUE));
-        fields.optional("types", _ -> {});
-    }
-
-    /** Reads a field that names code. Returns null unless the code is built in. */
-    private @Nullable BuiltIn type(String field) {
-        fields.optional(field, CodeRef::parse);
-        String text = texts.get(field);
-        BuiltIn type = text == null ? null : BuiltInTypes.find(field, CodeRef.parse(text).name());
-        if (type == null || isNamesake(type)) {
-            return null;
-        }
-        if (!type.traits().contains(kind == Kind.JOB ? Trait.FOR_JOBS : Trait.FOR_CONNECTORS)) {
-            spec.problem(
-                    field,
-                    "a " + kind + " cannot use " + type.name(),
-                    "use it in a " + (kind == Kind.JOB ? Kind.CONNECTOR : Kind.JOB));
-        } else if (type.traits().contains(Trait.NEEDS_ACCOUNT)) {
-            spec.require("account");
-        }
-        return type;
-    }
-
-    /**
-     * Users had the name rabbitmq before Hadron had the type. A document that does not fit the type
-     * is for their plugin; Hadron's own refuses it when it opens.
-     */
-    private boolean isNamesake(BuiltIn type) {
-        if (!type.name().equals("rabbitmq")) {
-            return false;
-        }
-        var names = spec.mapping("config").flat().names();
-        return kind == Kind.JOB
-                || !spec.has("account")
-                || !names.contains("queue")
-                || !type.settings().stream()
-                        .map(BuiltInTypes.Setting::name)
-                        .toList()
-                        .containsAll(names);
-    }
-
-    private TextFields settings(String name, @Nullable BuiltIn type) {
-        TextFields section = fields.section(name);
-        if (type == null) {
-            section.readFree(
-                    name.equals("config") && spec.has("source") ? BuiltInTypes.LISTING : List.of());
-        } else {
-            section.read(type.settings());
-            if (type.settings().containsAll(BuiltInTypes.RECORDS)) {
-                new RecordFieldRules(section, texts).check(kind);
-            }
-            section.finish();
-        }
-        return section;
-    }
-
-    private void refuse(String role, String... names) {
-        for (String name : names) {
-            if (spec.has(name)) {
-                spec.problem(name, role + " does not have this field", "remove it");
-            }
-        }
+    private static WorkField section(String name, String doc) {
+        var value = new ValueShape.Either(ValueShape.TEXT, new ValueShape.Anything());
+        return optional(name, ValueType.TEXT.shaped(new ValueShape.Mapping(List.of(), value)), doc);
     }
 }

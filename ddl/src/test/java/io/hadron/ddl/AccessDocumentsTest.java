@@ -3,8 +3,6 @@ package io.hadron.ddl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
-import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
@@ -52,7 +50,7 @@ class AccessDocumentsTest {
                         RoleSpec.ClusterRight.OPERATE,
                         new RoleSpec.Quota(1_001, 1 << 30, 5));
         assertThat(readBack(new RoleInfo(META, "r", spec)))
-                .isEqualTo(new DesiredRole("r", Labels.NONE, spec, Origin.NONE));
+                .isEqualTo(new DesiredObject("r", Labels.NONE, spec, Origin.NONE));
     }
 
     @Test
@@ -70,7 +68,7 @@ class AccessDocumentsTest {
                         PEM + PEM,
                         true);
         assertThat(readBack(new IssuerInfo(META, "i", spec)))
-                .isEqualTo(new DesiredIssuer("i", Labels.NONE, spec, Origin.NONE));
+                .isEqualTo(new DesiredObject("i", Labels.NONE, spec, Origin.NONE));
     }
 
     @Test
@@ -81,8 +79,7 @@ class AccessDocumentsTest {
                         PEM.replace("\n", "\r\n"),
                         "subject=test\n" + PEM + "\n\n")) {
             assertThat(
-                            ((DesiredIssuer) withAuthorities(text).documents().getFirst())
-                                    .spec()
+                            ((IssuerSpec) withAuthorities(text).documents().getFirst().spec())
                                     .authorities())
                     .isEqualTo(PEM);
         }

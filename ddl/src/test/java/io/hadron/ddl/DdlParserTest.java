@@ -3,9 +3,8 @@ package io.hadron.ddl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -21,25 +20,25 @@ import org.junit.jupiter.api.Timeout;
 class DdlParserTest {
     @Test
     void aStreamIsReadWithItsPlaces() {
-        DesiredStream stream =
-                (DesiredStream)
-                        only(
-                                """
-                                # orders of the shop
-                                kind: Stream
-                                metadata: {namespace: shop, name: orders, labels: {team: sales}}
-                                spec:
-                                  partitions: 3
-                                  replicas: 3
-                                  retention: {time: 7d, size: 10GiB}
-                                """);
+        DesiredObject stream =
+                only(
+                        """
+                        # orders of the shop
+                        kind: Stream
+                        metadata: {namespace: shop, name: orders, labels: {team: sales}}
+                        spec:
+                          partitions: 3
+                          replicas: 3
+                          retention: {time: 7d, size: 10GiB}
+                        """);
         assertThat(stream.name()).isEqualTo(QualifiedName.of("shop", "orders"));
         assertThat(stream.labels().values()).containsEntry("team", "sales");
-        assertThat(stream.wish().partitions()).isEqualTo(3);
-        assertThat(stream.wish().replicas()).isEqualTo(3);
-        assertThat(stream.wish().retention().time()).isEqualTo(Duration.ofDays(7));
-        assertThat(stream.wish().retention().size()).isEqualTo(DataSize.parse("10GiB"));
-        assertThat(stream.wish().maxRecordSize()).isEqualTo(StreamSpec.DEFAULT_MAX_RECORD_SIZE);
+        StreamSpec spec = (StreamSpec) stream.spec();
+        assertThat(spec.partitions()).isEqualTo(3);
+        assertThat(spec.replicas()).isEqualTo(3);
+        assertThat(spec.retention().time()).isEqualTo(Duration.ofDays(7));
+        assertThat(spec.retention().size()).isEqualTo(DataSize.parse("10GiB"));
+        assertThat(spec.maxRecordSize()).isEqualTo(StreamSpec.DEFAULT_MAX_RECORD_SIZE);
         assertThat(stream.origin().place()).hasToString("a.yaml:2");
         assertThat(stream.origin().of("spec.partitions")).hasToString("a.yaml:5");
         assertThat(stream.origin().of("spec.maxRecordSize")).hasToString("a.yaml:2");
@@ -47,33 +46,33 @@ class DdlParserTest {
 
     @Test
     void aGroupIsReadWithDefaults() {
-        DesiredGroup group =
-                (DesiredGroup) only("kind: Group\nmetadata: {name: g}\nspec: {stream: orders}\n");
+        DesiredObject group = only("kind: Group\nmetadata: {name: g}\nspec: {stream: orders}\n");
         assertThat(group.name()).isEqualTo(QualifiedName.of("default", "g"));
-        assertThat(group.spec().delivery().maxDeliveries()).isEqualTo(10);
-        assertThat(group.spec().start()).isEqualTo(new StartPosition.First());
-        assertThat(group.spec().deadLetter()).isNull();
+        GroupSpec spec = (GroupSpec) group.spec();
+        assertThat(spec.delivery().maxDeliveries()).isEqualTo(10);
+        assertThat(spec.start()).isEqualTo(new StartPosition.First());
+        assertThat(spec.deadLetter()).isNull();
     }
 
     @Test
     void aGroupIsReadWithAllItsFields() {
-        DesiredGroup group =
-                (DesiredGroup)
-                        only(
-                                """
-                                kind: Group
-                                metadata: {namespace: shop, name: billing}
-                                spec: {stream: orders, ordering: none, maxInFlight: 64,
-                                  maxDeliveries: 5, backoff: {from: 2s, to: 3m}, ackTimeout: 30s,
-                                  deadLetter: orders-dlq, openTransactions: skip,
-                                  maxOutstanding: 5000, start: 2026-01-31T08:00:00Z}
-                                """);
-        assertThat(group.spec().delivery().maxInFlight()).isEqualTo(64);
-        assertThat(group.spec().delivery().backoff().to()).isEqualTo(Duration.ofMinutes(3));
-        assertThat(group.spec().delivery().ackTimeout()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(group.spec().delivery().maxOutstanding()).isEqualTo(5_000);
-        assertThat(group.spec().deadLetter()).isEqualTo(new ObjectName("orders-dlq"));
-        assertThat(group.spec().start()).isInstanceOf(StartPosition.AtTime.class);
+        DesiredObject group =
+                only(
+                        """
+                        kind: Group
+                        metadata: {namespace: shop, name: billing}
+                        spec: {stream: orders, ordering: none, maxInFlight: 64,
+                          maxDeliveries: 5, backoff: {from: 2s, to: 3m}, ackTimeout: 30s,
+                          deadLetter: orders-dlq, openTransactions: skip,
+                          maxOutstanding: 5000, start: 2026-01-31T08:00:00Z}
+                        """);
+        GroupSpec spec = (GroupSpec) group.spec();
+        assertThat(spec.delivery().maxInFlight()).isEqualTo(64);
+        assertThat(spec.delivery().backoff().to()).isEqualTo(Duration.ofMinutes(3));
+        assertThat(spec.delivery().ackTimeout()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(spec.delivery().maxOutstanding()).isEqualTo(5_000);
+        assertThat(spec.deadLetter()).isEqualTo(new ObjectName("orders-dlq"));
+        assertThat(spec.start()).isInstanceOf(StartPosition.AtTime.class);
     }
 
     @Test
@@ -93,7 +92,8 @@ class DdlParserTest {
         assertThat(
                         only(
                                 "{\"kind\": \"Stream\", \"metadata\": {\"name\": \"a\"}, \"spec\": {\"partitions\": 2}}"))
-                .isInstanceOf(DesiredStream.class);
+                .extracting(DesiredObject::spec)
+                .isInstanceOf(StreamSpec.class);
     }
 
     @Test
@@ -292,7 +292,10 @@ class DdlParserTest {
             DdlResult result = DdlParser.parse(List.of(new SourceFile("a.yaml", text)));
             assertThat(result.problems()).as(text).isEmpty();
             assertThat(result.documents())
-                    .extracting(document -> ((DesiredStream) document).wish().partitions())
+                    .extracting(document ->
+                            document.omitted().partitions()
+                                    ? null
+                                    : ((StreamSpec) document.spec()).partitions())
                     .containsExactly(3, null);
         }
     }
@@ -335,12 +338,12 @@ class DdlParserTest {
     void startsAreTimesAsPeopleWriteThem() {
         String group = "kind: Group\nmetadata: {name: g}\nspec: {stream: s, start: %s}\n";
         for (String start : List.of("2026-01-31", "2026-01-31 00:00", "\"@1769817600\"")) {
-            DesiredGroup read = (DesiredGroup) only(group.formatted(start));
-            assertThat(read.spec().start())
+            DesiredObject read = only(group.formatted(start));
+            assertThat(((GroupSpec) read.spec()).start())
                     .as(start)
                     .isEqualTo(new StartPosition.AtTime(1_769_817_600_000L));
         }
-        assertThat(((DesiredGroup) only(group.formatted("1769817600"))).spec().start())
+        assertThat(((GroupSpec) only(group.formatted("1769817600")).spec()).start())
                 .isEqualTo(new StartPosition.AtOffset(1_769_817_600L));
         assertThat(told(group.formatted("1769817600000")).getFirst())
                 .contains(

@@ -3,14 +3,6 @@ package io.hadron.ddl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.DataSize;
@@ -21,17 +13,14 @@ import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
-import io.hadron.core.model.SchemaObject.IssuerInfo;
-import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
-import io.hadron.core.model.SchemaObject.RoleInfo;
-import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
@@ -87,29 +76,12 @@ class DdlRendererTest {
     }
 
     private static DesiredObject desired(SchemaObject object) {
-        Labels labels = object.meta().labels();
-        return switch (object) {
-            case ScheduleInfo info ->
-                    new DesiredSchedule(info.name(), labels, info.spec(), Origin.NONE);
-            case LinkInfo link ->
-                    new DesiredLink(link.name(), link.meta().labels(), link.spec(), Origin.NONE);
-            case SchemaObject.PipelineInfo pipeline ->
-                    new DesiredObject.DesiredPipeline(
-                            pipeline.name(), object.meta().labels(), pipeline.spec(), Origin.NONE);
-            case NamespaceInfo namespace ->
-                    new DesiredNamespace(
-                            namespace.name(), labels, namespace.maxPartitions(), Origin.NONE);
-            case SchemaObject.WorkInfo work ->
-                    new DesiredObject.DesiredWork(work.name(), labels, work.spec(), Origin.NONE);
-            case RoleInfo role -> new DesiredRole(role.name(), labels, role.spec(), Origin.NONE);
-            case IssuerInfo issuer ->
-                    new DesiredIssuer(issuer.name(), labels, issuer.spec(), Origin.NONE);
-            case StreamInfo stream ->
-                    new DesiredStream(
-                            stream.name(), labels, StreamWish.of(stream.spec()), Origin.NONE);
-            case GroupInfo group ->
-                    new DesiredGroup(group.name(), labels, group.spec(), Origin.NONE);
-        };
+        return new DesiredObject(
+                object.ref(),
+                object.meta().labels(),
+                object.spec(),
+                OmittedCounts.NONE,
+                Origin.NONE);
     }
 
     private static SchemaObject any(Random random) {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.AccessLevel;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
@@ -63,7 +63,7 @@ class IssuerDocumentsTest {
     }
 
     private static String keysIn(DdlResult parsed) {
-        return ((DesiredObject.DesiredIssuer) changes(parsed).objects().getFirst()).spec().keys();
+        return ((IssuerSpec) changes(parsed).objects().getFirst().spec()).keys();
     }
 
     @Test

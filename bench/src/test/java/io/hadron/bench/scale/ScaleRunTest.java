@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.bench.compare.Findings;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.ControlGroup;
@@ -83,8 +82,7 @@ class ScaleRunTest {
         MetadataState applied = LargeCluster.withoutStreams(sizes);
         for (StreamInfo stream : made.streams()) {
             var document =
-                    new DesiredStream(
-                            stream.name(), Labels.NONE, StreamWish.of(stream.spec()), Origin.NONE);
+                    new DesiredObject(stream.name(), Labels.NONE, stream.spec(), Origin.NONE);
             applied =
                     LargeCluster.apply(
                             applied,

@@ -8,7 +8,6 @@ import io.hadron.control.stream.StreamClock;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.Labels;
@@ -105,7 +104,7 @@ class ScheduleDriverTest {
         List<DesiredObject> more =
                 IntStream.range(0, ScheduleSpec.MAX_SCHEDULES)
                         .<DesiredObject>mapToObj(i ->
-                                new DesiredSchedule(
+                                new DesiredObject(
                                         QualifiedName.of("default", "s" + i),
                                         Labels.NONE,
                                         SCHEDULE.spec(),

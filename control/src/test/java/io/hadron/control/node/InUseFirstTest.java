@@ -13,10 +13,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.control.shard.SteppedShard;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataEvent;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
@@ -27,9 +24,11 @@ import io.hadron.core.model.DataSize;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.Tombstone;
 import io.hadron.core.replication.PeerMessage;
@@ -71,9 +70,13 @@ class InUseFirstTest {
         run(
                 apply(
                         "a",
-                        new DesiredNamespace(NamespaceName.DEFAULT, Labels.NONE, Origin.NONE),
+                        new DesiredObject(
+                                NamespaceName.DEFAULT.value(),
+                                Labels.NONE,
+                                NamespaceSpec.UNLIMITED,
+                                Origin.NONE),
                         stream(1 << 20),
-                        new DesiredGroup(
+                        new DesiredObject(
                                 QualifiedName.parse("default/billing"),
                                 Labels.NONE,
                                 GroupSpec.of(ORDERS.name()),
@@ -227,15 +230,15 @@ class InUseFirstTest {
         assertThat(open()).isEmpty();
     }
 
-    private static DesiredStream stream(long maxRecord) {
+    private static DesiredObject stream(long maxRecord) {
         var wish =
-                new StreamWish(
+                new StreamSpec(
                         StreamType.STANDARD,
                         PARTITIONS,
                         2,
                         Retention.UNLIMITED,
                         new DataSize(maxRecord));
-        return new DesiredStream(ORDERS, Labels.NONE, wish, Origin.NONE);
+        return new DesiredObject(ORDERS, Labels.NONE, wish, Origin.NONE);
     }
 
     private void lead(int... indexes) {

@@ -12,10 +12,7 @@ import io.hadron.control.shard.ThreadedShard;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataEvent;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
@@ -26,11 +23,12 @@ import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
-import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.Tombstone;
 import io.hadron.storage.StoreOp;
@@ -72,10 +70,10 @@ class ReplicaDirectorTest {
         run(
                 apply(
                         "a",
-                        new DesiredNamespace(
-                                new NamespaceName("default"), Labels.NONE, Origin.NONE),
+                        new DesiredObject(
+                                "default", Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE),
                         stream(1 << 20),
-                        new DesiredGroup(
+                        new DesiredObject(
                                 QualifiedName.parse("default/billing"),
                                 Labels.NONE,
                                 GroupSpec.of(new ObjectName("orders")),
@@ -94,11 +92,11 @@ class ReplicaDirectorTest {
         shard.schedule(1, this::pump);
     }
 
-    private static DesiredStream stream(long maxRecord) {
-        return new DesiredStream(
+    private static DesiredObject stream(long maxRecord) {
+        return new DesiredObject(
                 QualifiedName.parse("default/orders"),
                 Labels.NONE,
-                new StreamWish(
+                new StreamSpec(
                         StreamType.STANDARD, 1, 2, Retention.UNLIMITED, new DataSize(maxRecord)),
                 Origin.NONE);
     }

@@ -12,6 +12,7 @@ import io.hadron.core.model.DataSize;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
@@ -44,8 +45,11 @@ class DiskQuotasTest {
         run(new MetadataCommand.NodeStarted(cluster, new NodeId(1), profile, cluster, 1, 1, 0));
         run(new MetadataCommand.RaiseLevel(cluster, FeatureLevel.TEAMS, 0));
         var limited =
-                new DesiredObject.DesiredNamespace(
-                        NamespaceName.DEFAULT, Labels.NONE, null, QUOTA, Origin.NONE);
+                new DesiredObject(
+                        NamespaceName.DEFAULT.value(),
+                        Labels.NONE,
+                        new NamespaceSpec(null, QUOTA),
+                        Origin.NONE);
         run(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("", List.of(limited), ChangeSet.Options.NONE), 0));

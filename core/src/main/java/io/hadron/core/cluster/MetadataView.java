@@ -107,6 +107,9 @@ public interface MetadataView {
     /** The object that a document names, or null. */
     @Nullable SchemaObject object(ObjectRef ref);
 
+    /** The objects of all kinds of documents. Those of the whole cluster come last. */
+    List<SchemaObject> objects();
+
     @Nullable ControlGroup controlGroup(ControlGroupId id);
 
     @Nullable ControlGroup controlGroup(ControlGroupKind kind, ObjectId stream, int partition);

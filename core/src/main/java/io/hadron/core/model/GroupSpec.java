@@ -2,6 +2,7 @@ package io.hadron.core.model;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ public record GroupSpec(
         StartPosition start,
         OpenTransactions openTransactions,
         OnFailure onFailure,
-        boolean mirror) {
+        boolean mirror)
+        implements Spec {
     public GroupSpec {
         if (stream.equals(deadLetter)) {
             throw new IllegalArgumentException(
@@ -132,5 +134,23 @@ public record GroupSpec(
             }
             ackTimeout = ackTimeout == null ? null : ackTimeout.truncatedTo(ChronoUnit.MILLIS);
         }
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.GROUP;
+    }
+
+    @Override
+    public boolean follows() {
+        return mirror;
+    }
+
+    @Override
+    public List<SpecReference> references(ObjectRef self) {
+        SpecReference input = SpecReference.reads("stream", self, stream);
+        return deadLetter == null
+                ? List.of(input)
+                : List.of(input, SpecReference.writes("deadLetter", self, deadLetter));
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.core.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,8 @@ public record IssuerSpec(
         List<RoleMapping> roles,
         String keys,
         String authorities,
-        boolean login) {
+        boolean login)
+        implements Spec {
     /** The most items of {@code roles}. The planner checks it. */
     public static final int MAX_MAPPINGS = 1_000;
 
@@ -81,5 +83,22 @@ public record IssuerSpec(
         return parts.group(1).equals("https") || LOOPBACK.matcher(parts.group(2)).matches()
                 ? null
                 : "must begin with https://, since keys could be forged on the way; http:// is only for localhost";
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.ISSUER;
+    }
+
+    @Override
+    public List<SpecReference> references(ObjectRef self) {
+        List<SpecReference> all = new ArrayList<>();
+        for (RoleMapping mapping : roles) {
+            all.add(
+                    SpecReference.needs(
+                            "roles[" + all.size() + "].role",
+                            ObjectRef.of(Kind.ROLE, mapping.role())));
+        }
+        return all;
     }
 }

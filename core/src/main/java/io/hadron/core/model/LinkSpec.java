@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *     null = none
  * @param rate the most bytes that one node copies in a second; null = no limit
  */
-public record LinkSpec(String url, @Nullable String credentials, @Nullable DataSize rate) {
+public record LinkSpec(String url, @Nullable String credentials, @Nullable DataSize rate)
+        implements Spec {
     public static final int MAX_LINKS = 100;
 
     /** Returns the entries of the URL, each as {@code host} or {@code host:port}. */
@@ -21,5 +22,10 @@ public record LinkSpec(String url, @Nullable String credentials, @Nullable DataS
 
     public boolean usesTls() {
         return url.startsWith("hadron+tls://");
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.LINK;
     }
 }

@@ -1,8 +1,5 @@
 package io.hadron.core.model;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /** The effect of a failed message on the later messages of its key. */
 public enum OnFailure {
     /** The later messages wait until the failed one is acked or given up. */
@@ -16,10 +13,6 @@ public enum OnFailure {
 
     OnFailure(String text) {
         this.text = text;
-    }
-
-    public static Optional<OnFailure> of(String text) {
-        return Arrays.stream(values()).filter(value -> value.text.equals(text)).findFirst();
     }
 
     /** Returns the name used in documents. */

@@ -1,8 +1,5 @@
 package io.hadron.core.model;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /** How a consumer group treats records of an open transaction. */
 public enum OpenTransactions {
     /**
@@ -18,10 +15,6 @@ public enum OpenTransactions {
 
     OpenTransactions(String text) {
         this.text = text;
-    }
-
-    public static Optional<OpenTransactions> of(String text) {
-        return Arrays.stream(values()).filter(value -> value.text.equals(text)).findFirst();
     }
 
     public String text() {

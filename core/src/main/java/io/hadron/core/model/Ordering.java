@@ -1,8 +1,5 @@
 package io.hadron.core.model;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /** The order that a consumer group keeps while messages are redelivered. */
 public enum Ordering {
     /** No order: a failing message does not delay other messages. */
@@ -15,10 +12,6 @@ public enum Ordering {
 
     Ordering(String text) {
         this.text = text;
-    }
-
-    public static Optional<Ordering> of(String text) {
-        return Arrays.stream(values()).filter(value -> value.text.equals(text)).findFirst();
     }
 
     public String text() {

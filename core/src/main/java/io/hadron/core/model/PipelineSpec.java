@@ -1,5 +1,6 @@
 package io.hadron.core.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param deadLetter stream in the same namespace that gets the events of instances that are given
  *     up; null = they are parked
  * @param unique an event whose key has an open instance starts none
+ * @param mirror whether the pipeline runs nothing, and follows the state of its namesake at the
+ *     source of its input. Only the cluster controller stores it
  */
 public record PipelineSpec(
         ObjectName input,
@@ -27,7 +30,9 @@ public record PipelineSpec(
         @Nullable ObjectName deadLetter,
         List<StageSpec> stages,
         boolean unique,
-        EventRules events) {
+        EventRules events,
+        boolean mirror)
+        implements Spec {
     public static final int MAX_STAGES = 100;
     public static final int MAX_EVENT_WAITS = 16;
     public static final int MAX_TRIGGERS = 100;
@@ -41,6 +46,47 @@ public record PipelineSpec(
         stages = List.copyOf(stages);
         Range.check("maxParallel", maxParallel, 1, MAX_PARALLEL);
         Range.check("history", history, 0, MAX_HISTORY);
+    }
+
+    /** A local pipeline. */
+    public PipelineSpec(
+            ObjectName input,
+            List<String> triggers,
+            int maxParallel,
+            Ordering ordering,
+            StartPosition start,
+            int history,
+            @Nullable ObjectName deadLetter,
+            List<StageSpec> stages,
+            boolean unique,
+            EventRules events) {
+        this(
+                input,
+                triggers,
+                maxParallel,
+                ordering,
+                start,
+                history,
+                deadLetter,
+                stages,
+                unique,
+                events,
+                false);
+    }
+
+    public PipelineSpec withMirror(boolean follows) {
+        return new PipelineSpec(
+                input,
+                triggers,
+                maxParallel,
+                ordering,
+                start,
+                history,
+                deadLetter,
+                stages,
+                unique,
+                events,
+                follows);
     }
 
     /** Tells whether the pipeline needs {@link FeatureLevel#WORKFLOWS}. */
@@ -81,5 +127,44 @@ public record PipelineSpec(
             targets.add(pipeline.sibling(deadLetter));
         }
         return targets;
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.PIPELINE;
+    }
+
+    @Override
+    public boolean follows() {
+        return mirror;
+    }
+
+    @Override
+    public List<SpecReference> references(ObjectRef self) {
+        List<SpecReference> all = new ArrayList<>();
+        all.add(SpecReference.reads("input", self, input));
+        if (deadLetter != null) {
+            all.add(SpecReference.writes("deadLetter", self, deadLetter));
+        }
+        for (int i = 0; i < stages.size(); i++) {
+            List<StageSpec.Output> outputs = stages.get(i).outputs();
+            for (int j = 0; j < outputs.size(); j++) {
+                QualifiedName stream = outputs.get(j).stream();
+                if (stream != null) {
+                    all.add(SpecReference.writes("stages[" + i + "].outputs[" + j + "]", stream));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
+    @Override
+    public String toString() {
+        return "PipelineSpec[input=%s, triggers=%s, maxParallel=%s, ordering=%s, start=%s"
+                        .formatted(input, triggers, maxParallel, ordering, start)
+                + ", history=%s, deadLetter=%s, stages=%s, unique=%s, events=%s]"
+                        .formatted(history, deadLetter, stages, unique, events)
+                + (mirror ? ", mirror" : "");
     }
 }

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The rights and quotas of a role. Rules only allow; a caller has the rights of all its roles. */
-public record RoleSpec(List<Rule> allow, ClusterRight cluster, Quota quota) {
+public record RoleSpec(List<Rule> allow, ClusterRight cluster, Quota quota) implements Spec {
     /** The most patterns in all rules of one role. The planner checks it. */
     public static final int MAX_PATTERNS = 1_000;
 
@@ -144,5 +144,10 @@ public record RoleSpec(List<Rule> allow, ClusterRight cluster, Quota quota) {
             Range.check("consume", consume, 0, Long.MAX_VALUE);
             Range.check("connections", connections, 0, Integer.MAX_VALUE);
         }
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.ROLE;
     }
 }

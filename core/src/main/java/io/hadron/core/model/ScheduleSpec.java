@@ -1,5 +1,7 @@
 package io.hadron.core.model;
 
+import java.util.List;
+
 /**
  * The fields of a schedule.
  *
@@ -8,7 +10,8 @@ package io.hadron.core.model;
  * @param type the type of the events
  * @param mirror whether the schedule is stopped until its stream is promoted
  */
-public record ScheduleSpec(Cron cron, String zone, ObjectName stream, String type, boolean mirror) {
+public record ScheduleSpec(Cron cron, String zone, ObjectName stream, String type, boolean mirror)
+        implements Spec {
     public static final int MAX_SCHEDULES = 2_000;
 
     /** No event of a schedule is larger. */
@@ -44,5 +47,20 @@ public record ScheduleSpec(Cron cron, String zone, ObjectName stream, String typ
     public String toString() {
         return "ScheduleSpec[cron=%s, zone=%s, stream=%s, type=%s%s]"
                 .formatted(cron, zone, stream, type, mirror ? ", mirror" : "");
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.SCHEDULE;
+    }
+
+    @Override
+    public boolean follows() {
+        return mirror;
+    }
+
+    @Override
+    public List<SpecReference> references(ObjectRef self) {
+        return List.of(SpecReference.writes("stream", self, stream));
     }
 }

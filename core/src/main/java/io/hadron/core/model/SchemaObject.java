@@ -10,24 +10,29 @@ public sealed interface SchemaObject {
 
     ObjectRef ref();
 
+    Spec spec();
+
     default ObjectId id() {
         return meta().id();
     }
 
-    /**
-     * A namespace.
-     *
-     * @param maxPartitions the quota for all its streams together; null = none
-     * @param maxDisk the quota for one copy of their records; null = none
-     */
-    record NamespaceInfo(
-            ObjectMeta meta,
-            NamespaceName name,
-            @Nullable Integer maxPartitions,
-            @Nullable DataSize maxDisk)
+    /** An object that lives in the partitions of a stream. */
+    sealed interface OnStream {
+        ObjectId streamId();
+    }
+
+    record NamespaceInfo(ObjectMeta meta, NamespaceName name, NamespaceSpec spec)
             implements SchemaObject {
         public NamespaceInfo(ObjectMeta meta, NamespaceName name) {
-            this(meta, name, null, null);
+            this(meta, name, NamespaceSpec.UNLIMITED);
+        }
+
+        public @Nullable Integer maxPartitions() {
+            return spec.maxPartitions();
+        }
+
+        public @Nullable DataSize maxDisk() {
+            return spec.maxDisk();
         }
 
         @Override
@@ -70,7 +75,7 @@ public sealed interface SchemaObject {
      *     name in the spec
      */
     record GroupInfo(ObjectMeta meta, QualifiedName name, ObjectId streamId, GroupSpec spec)
-            implements SchemaObject {
+            implements SchemaObject, OnStream {
         @Override
         public ObjectRef ref() {
             return ObjectRef.group(name);
@@ -81,20 +86,11 @@ public sealed interface SchemaObject {
      * A pipeline.
      *
      * @param streamId the input at the time the pipeline was created
-     * @param mirror whether the pipeline runs nothing, and follows the state of its namesake at the
-     *     source of its input
      */
-    record PipelineInfo(
-            ObjectMeta meta,
-            QualifiedName name,
-            ObjectId streamId,
-            PipelineSpec spec,
-            boolean mirror)
-            implements SchemaObject {
-        /** A local pipeline. */
-        public PipelineInfo(
-                ObjectMeta meta, QualifiedName name, ObjectId streamId, PipelineSpec spec) {
-            this(meta, name, streamId, spec, false);
+    record PipelineInfo(ObjectMeta meta, QualifiedName name, ObjectId streamId, PipelineSpec spec)
+            implements SchemaObject, OnStream {
+        public boolean mirror() {
+            return spec.mirror();
         }
 
         @Override
@@ -152,7 +148,7 @@ public sealed interface SchemaObject {
             ScheduleSpec spec,
             List<ScheduleSpec.Period> periods,
             ScheduleLineage lineage)
-            implements SchemaObject {
+            implements SchemaObject, OnStream {
         public static final int MAX_PERIODS = 8;
 
         public ScheduleInfo {

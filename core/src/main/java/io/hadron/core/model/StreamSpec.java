@@ -1,5 +1,6 @@
 package io.hadron.core.model;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,8 @@ public record StreamSpec(
         Retention retention,
         DataSize maxRecordSize,
         @Nullable Dedupe dedupe,
-        @Nullable MirrorSpec mirror) {
+        @Nullable MirrorSpec mirror)
+        implements Spec {
     public static final int MAX_PARTITIONS = 10_000;
     public static final int MAX_REPLICAS = 7;
     public static final DataSize DEFAULT_MAX_RECORD_SIZE = DataSize.ofMib(1);
@@ -86,5 +88,35 @@ public record StreamSpec(
     /** Returns true for a mirror that copies over this link. */
     public boolean usesLink(String name) {
         return mirror instanceof MirrorSpec.Linked linked && linked.link().equals(name);
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.STREAM;
+    }
+
+    @Override
+    public List<SpecReference> references(ObjectRef self) {
+        return mirror instanceof MirrorSpec.Linked source
+                ? List.of(
+                        SpecReference.needs("mirror.link", ObjectRef.of(Kind.LINK, source.link())))
+                : List.of();
+    }
+
+    @Override
+    public String fingerprint() {
+        return fingerprint(OmittedCounts.NONE);
+    }
+
+    public String fingerprint(OmittedCounts omitted) {
+        return ", wish=StreamWish[type=%s, partitions=%s, replicas=%s, retention=%s, maxRecordSize=%s, dedupe=%s%s]"
+                .formatted(
+                        type,
+                        omitted.partitions() ? null : partitions,
+                        omitted.replicas() ? null : replicas,
+                        retention,
+                        maxRecordSize,
+                        dedupe,
+                        mirror == null ? "" : ", mirror=" + mirror);
     }
 }

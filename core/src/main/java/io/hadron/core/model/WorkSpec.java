@@ -1,9 +1,11 @@
 package io.hadron.core.model;
 
+import io.hadron.core.model.SpecReference.Use;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fields by their path below {@code spec}, such as {@code output} or {@code config.path}
  */
-public record WorkSpec(Kind kind, SortedMap<String, String> fields) {
+public record WorkSpec(Kind kind, SortedMap<String, String> fields) implements Spec {
     /** The fields that name code. */
     public static final List<String> CODE_FIELDS = List.of("source", "sink", "run");
 
@@ -229,5 +231,31 @@ public record WorkSpec(Kind kind, SortedMap<String, String> fields) {
     /** The most files that are remembered. Valid only for sources. */
     public int maxFiles() {
         return Integer.parseInt(fields.getOrDefault("config.maxFiles", "1000000"));
+    }
+
+    @Override
+    public boolean follows() {
+        return mirror() != null;
+    }
+
+    /** Leaves out plugins, which need not exist, and the references of {@link #job}. */
+    @Override
+    public List<SpecReference> references(ObjectRef self) {
+        String read = input() == null ? "config.stream" : "input";
+        return Stream.of(
+                        reference(self, read, Use.READS, Kind.STREAM, reads()),
+                        reference(self, "output", Use.WRITES, Kind.STREAM, output()),
+                        reference(self, "account", Use.NEEDS, Kind.ACCOUNT, account()),
+                        reference(self, "stage", Use.NEEDS, Kind.PIPELINE, pipeline()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<SpecReference> reference(
+            ObjectRef self, String field, Use use, Kind kind, @Nullable String name) {
+        return name == null
+                ? Optional.empty()
+                : Optional.of(
+                        new SpecReference(field, use, new ObjectRef(kind, self.namespace(), name)));
     }
 }

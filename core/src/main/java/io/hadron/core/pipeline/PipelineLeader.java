@@ -171,7 +171,7 @@ final class PipelineLeader {
                         info.id(),
                         info.name().toString(),
                         info.meta().revision(),
-                        info.spec(),
+                        info.spec().withMirror(false),
                         input.deadLetter(),
                         input.start(),
                         clock.nowMs()));

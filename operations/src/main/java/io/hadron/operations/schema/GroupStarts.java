@@ -3,6 +3,7 @@ package io.hadron.operations.schema;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.QualifiedName;
@@ -35,20 +36,20 @@ final class GroupStarts {
         }
         for (DesiredObject document :
                 DdlParser.parse(files, new NamespaceName(changes.namespace())).documents()) {
-            if (document instanceof DesiredObject.DesiredGroup group
-                    && !group.spec().mirror()
-                    && group.spec().start() instanceof StartPosition.AtOffset(long offset)) {
-                check(call, group, StartAt.offset(offset));
+            if (document.spec() instanceof GroupSpec group
+                    && !group.mirror()
+                    && group.start() instanceof StartPosition.AtOffset(long offset)) {
+                check(call, document, group, StartAt.offset(offset));
             }
         }
     }
 
-    private static void check(Call call, DesiredObject.DesiredGroup group, StartAt start) {
+    private static void check(Call call, DesiredObject group, GroupSpec spec, StartAt start) {
         if (!Starts.mayBeTime(start) || exists(call, "Group", group.name())) {
             return;
         }
         String field = group.origin().of("spec.start") + ": start";
-        QualifiedName stream = group.name().sibling(group.spec().stream());
+        QualifiedName stream = group.name().sibling(spec.stream());
         if (exists(call, "Stream", stream)) {
             Starts.check(call, field, start, stream.toString());
         } else {

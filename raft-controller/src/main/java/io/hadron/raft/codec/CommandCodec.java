@@ -27,22 +27,10 @@ import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
-import io.hadron.core.cluster.document.Origin;
-import io.hadron.core.model.DataSize;
-import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.ObjectRef;
-import io.hadron.core.model.Place;
 import io.hadron.proto.wire.CrcAllocateProducerIds;
 import io.hadron.proto.wire.CrcApply;
 import io.hadron.proto.wire.CrcCommand;
@@ -59,7 +47,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -223,7 +210,7 @@ public final class CommandCodec {
                         .setOptions(encode(changes.options()))
                         .setFingerprint(apply.fingerprint())
                         .setTimeMs(apply.timeMs());
-        changes.objects().forEach(object -> out.addObjects(encode(object, files)));
+        changes.objects().forEach(object -> out.addObjects(ObjectCodec.encode(object, files)));
         changes.deletes().forEach(ref -> out.addDeletes(ValueCodec.encode(ref)));
         return out.addAllFiles(files.keySet()).build();
     }
@@ -231,7 +218,7 @@ public final class CommandCodec {
     private static ApplyChangeSet decode(CrcApply apply) {
         List<DesiredObject> objects = new ArrayList<>();
         for (CrcDesired object : apply.getObjectsList()) {
-            objects.add(decode(object, apply.getFilesList()));
+            objects.add(ObjectCodec.decode(object, apply.getFilesList()));
         }
         List<ObjectRef> deletes = apply.getDeletesList().stream().map(ValueCodec::decode).toList();
         ChangeSet changes =
@@ -260,91 +247,5 @@ public final class CommandCodec {
                 options.getTakeOver(),
                 allowed,
                 options.getBaseSchemaVersion());
-    }
-
-    private static CrcDesired encode(DesiredObject object, Map<String, Integer> files) {
-        Place place = object.origin().place();
-        CrcDesired.Builder out =
-                CrcDesired.newBuilder()
-                        .setRef(ValueCodec.encode(object.ref()))
-                        .addAllLabels(ValueCodec.encode(object.labels()))
-                        .setFile(files.computeIfAbsent(place.file(), name -> files.size()))
-                        .setLine(place.line())
-                        .setColumn(place.column());
-        switch (object) {
-            case DesiredNamespace namespace -> {
-                Integer quota = namespace.maxPartitions();
-                if (quota != null) {
-                    out.setMaxPartitions(quota);
-                }
-                if (namespace.maxDisk() != null) {
-                    out.setMaxDiskBytes(namespace.maxDisk().bytes());
-                }
-            }
-            case DesiredWork work -> out.setWork(ValueCodec.encode(work.spec()));
-            case DesiredRole role -> out.setRole(AccessSpecCodec.encode(role.spec()));
-            case DesiredIssuer issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
-            case DesiredSchedule schedule -> out.setSchedule(ScheduleCodec.encode(schedule.spec()));
-            case DesiredLink link -> out.setLink(MirrorCodec.encode(link.spec()));
-            case DesiredStream stream -> out.setStream(SpecCodec.encode(stream.wish()));
-            case DesiredObject.DesiredPipeline pipeline ->
-                    out.setPipeline(SpecCodec.encode(pipeline.spec()))
-                            .setFollows(pipeline.mirror());
-            case DesiredGroup group -> out.setGroup(SpecCodec.encode(group.spec()));
-        }
-        return out.build();
-    }
-
-    private static DesiredObject decode(CrcDesired object, List<String> files) {
-        ObjectRef ref = ValueCodec.decode(object.getRef());
-        Labels labels = ValueCodec.decode(object.getLabelsList());
-        Place place = new Place(files.get(object.getFile()), object.getLine(), object.getColumn());
-        Origin origin = new Origin(place, new TreeMap<>());
-        return switch (ref.kind()) {
-            case NAMESPACE ->
-                    new DesiredNamespace(
-                            ref.namespaceName(),
-                            labels,
-                            object.hasMaxPartitions() ? object.getMaxPartitions() : null,
-                            object.hasMaxDiskBytes()
-                                    ? new DataSize(object.getMaxDiskBytes())
-                                    : null,
-                            origin);
-            case STREAM ->
-                    new DesiredStream(
-                            ref.qualified(), labels, SpecCodec.decode(object.getStream()), origin);
-            case GROUP ->
-                    new DesiredGroup(
-                            ref.qualified(), labels, SpecCodec.decode(object.getGroup()), origin);
-            case PIPELINE ->
-                    new DesiredObject.DesiredPipeline(
-                            ref.qualified(),
-                            labels,
-                            SpecCodec.decodePipeline(object.getPipeline()),
-                            object.getFollows(),
-                            origin);
-            case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
-                    new DesiredWork(
-                            ref.qualified(),
-                            labels,
-                            ValueCodec.decode(ref.kind(), object.getWork()),
-                            origin);
-            case ROLE ->
-                    new DesiredRole(
-                            ref.name(), labels, AccessSpecCodec.decode(object.getRole()), origin);
-            case ISSUER ->
-                    new DesiredIssuer(
-                            ref.name(), labels, AccessSpecCodec.decode(object.getIssuer()), origin);
-            case SCHEDULE ->
-                    new DesiredSchedule(
-                            ref.qualified(),
-                            labels,
-                            ScheduleCodec.decode(object.getSchedule()),
-                            origin);
-            case LINK ->
-                    new DesiredLink(
-                            ref.name(), labels, MirrorCodec.decode(object.getLink()), origin);
-            case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
-        };
     }
 }

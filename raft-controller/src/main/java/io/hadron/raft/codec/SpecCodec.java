@@ -1,7 +1,6 @@
 package io.hadron.raft.codec;
 
 import com.google.protobuf.ByteString;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.DataSize;
@@ -10,12 +9,14 @@ import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.pipeline.PipelineSpecCodec;
 import io.hadron.proto.wire.CrcCompaction;
@@ -33,44 +34,44 @@ import java.time.Duration;
 final class SpecCodec {
     private SpecCodec() {}
 
-    static CrcStreamSpec encode(StreamWish wish) {
+    static CrcStreamSpec encode(StreamSpec spec, OmittedCounts omitted) {
         CrcStreamSpec.Builder out =
                 CrcStreamSpec.newBuilder()
                         .setType(
-                                switch (wish.type()) {
+                                switch (spec.type()) {
                                     case STANDARD -> CrcStreamType.CRC_STANDARD;
                                     case OUT_TABLE -> CrcStreamType.CRC_OUT_TABLE;
                                 })
-                        .setMaxRecordBytes(wish.maxRecordSize().bytes());
-        if (wish.partitions() != null) {
-            out.setPartitions(wish.partitions());
+                        .setMaxRecordBytes(spec.maxRecordSize().bytes());
+        if (!omitted.partitions()) {
+            out.setPartitions(spec.partitions());
         }
-        if (wish.replicas() != null) {
-            out.setReplicas(wish.replicas());
+        if (!omitted.replicas()) {
+            out.setReplicas(spec.replicas());
         }
-        Duration time = wish.retention().time();
+        Duration time = spec.retention().time();
         if (time != null) {
             out.setRetentionMs(time.toMillis());
         }
-        DataSize size = wish.retention().size();
+        DataSize size = spec.retention().size();
         if (size != null) {
             out.setRetentionBytes(size.bytes());
         }
-        if (wish.retention().compact()) {
+        if (spec.retention().compact()) {
             out.setCompaction(
                     CrcCompaction.newBuilder()
-                            .setAfterMs(wish.retention().compactAfter().toMillis())
-                            .setTombstoneMs(wish.retention().tombstoneTime().toMillis()));
+                            .setAfterMs(spec.retention().compactAfter().toMillis())
+                            .setTombstoneMs(spec.retention().tombstoneTime().toMillis()));
         }
-        Duration within = wish.retention().compactWithin();
+        Duration within = spec.retention().compactWithin();
         if (within != null) {
             out.setCompaction(out.getCompaction().toBuilder().setWithinMs(within.toMillis()));
         }
-        MirrorSpec origin = wish.mirror();
+        MirrorSpec origin = spec.mirror();
         if (origin != null) {
             out.setMirror(MirrorCodec.encode(origin));
         }
-        Dedupe dedupe = wish.dedupe();
+        Dedupe dedupe = spec.dedupe();
         if (dedupe != null) {
             out.setDedupe(
                     CrcDedupe.newBuilder()
@@ -81,7 +82,7 @@ final class SpecCodec {
         return out.build();
     }
 
-    static StreamWish decode(CrcStreamSpec spec) {
+    static StreamSpec decode(CrcStreamSpec spec) {
         StreamType type =
                 switch (spec.getType()) {
                     case CRC_STANDARD -> StreamType.STANDARD;
@@ -104,14 +105,18 @@ final class SpecCodec {
                     retention.withCompactWithin(
                             Duration.ofMillis(spec.getCompaction().getWithinMs()));
         }
-        return new StreamWish(
+        return new StreamSpec(
                 type,
-                spec.hasPartitions() ? spec.getPartitions() : null,
-                spec.hasReplicas() ? spec.getReplicas() : null,
+                spec.hasPartitions() ? spec.getPartitions() : 1,
+                spec.hasReplicas() ? spec.getReplicas() : 1,
                 retention,
                 new DataSize(spec.getMaxRecordBytes()),
                 spec.hasDedupe() ? dedupe(spec.getDedupe()) : null,
                 spec.hasMirror() ? MirrorCodec.decode(spec.getMirror()) : null);
+    }
+
+    static OmittedCounts omitted(CrcStreamSpec spec) {
+        return new OmittedCounts(!spec.hasPartitions(), !spec.hasReplicas());
     }
 
     private static Dedupe dedupe(CrcDedupe stored) {
@@ -226,9 +231,9 @@ final class SpecCodec {
         return ByteString.copyFrom(PipelineSpecCodec.encode(spec));
     }
 
-    static PipelineSpec decodePipeline(ByteString spec) {
+    static PipelineSpec decodePipeline(ByteString spec, boolean follows) {
         try {
-            return PipelineSpecCodec.decode(spec.asReadOnlyByteBuffer());
+            return PipelineSpecCodec.decode(spec.asReadOnlyByteBuffer()).withMirror(follows);
         } catch (MalformedConsumerDataException e) {
             throw new UnreadableEntryException(String.valueOf(e.getMessage()));
         }

@@ -13,9 +13,7 @@ import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataCommand.TermChange;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
@@ -62,14 +60,14 @@ public final class MetadataRehearsal {
             UUID store = new UUID(2, node.value());
             run(new NodeStarted(CLUSTER, node, NodeProfile.of("localhost:1"), store, 1, 1, 0));
         }
-        DesiredStream stream =
-                new DesiredStream(
+        DesiredObject stream =
+                new DesiredObject(
                         QualifiedName.parse("default/rehearsal"),
                         Labels.NONE,
-                        StreamWish.of(StreamSpec.standard().withPartitions(2).withReplicas(3)),
+                        StreamSpec.standard().withPartitions(2).withReplicas(3),
                         Origin.NONE);
-        DesiredGroup readers =
-                new DesiredGroup(
+        DesiredObject readers =
+                new DesiredObject(
                         QualifiedName.parse("default/readers"),
                         Labels.NONE,
                         GroupSpec.of(new ObjectName("rehearsal")),

@@ -12,9 +12,6 @@ import io.hadron.core.cluster.MetadataCommand.RaiseLevel;
 import io.hadron.core.cluster.MetadataCommand.ReportEstablished;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
@@ -28,12 +25,14 @@ import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.Tombstone;
 import io.hadron.raft.controller.Wishes;
@@ -127,19 +126,20 @@ class CodecTest {
                 List.of(
                         Retention.COMPACTED,
                         Retention.COMPACTED.withCompactWithin(Duration.ofHours(2)))) {
-            var wish = new StreamWish(StreamType.STANDARD, 1, null, kept, DataSize.ofMib(1));
-            assertThat(SpecCodec.decode(SpecCodec.encode(wish))).isEqualTo(wish);
+            var wish = new StreamSpec(StreamType.STANDARD, 1, 1, kept, DataSize.ofMib(1));
+            assertThat(SpecCodec.decode(SpecCodec.encode(wish, new OmittedCounts(false, true))))
+                    .isEqualTo(wish);
         }
     }
 
     private static List<DesiredObject> objects() {
         Labels labels = new Labels(new TreeMap<>(Map.of("team", "s\u00e4les", "a/b", "")));
         Origin origin = new Origin(new Place("a.yaml", 12, 3), new TreeMap<>());
-        StreamWish wish =
-                new StreamWish(
+        StreamSpec wish =
+                new StreamSpec(
                         StreamType.STANDARD,
                         3,
-                        null,
+                        1,
                         new Retention(Duration.ofDays(7), DataSize.parse("10GiB")),
                         DataSize.ofMib(5));
         GroupSpec spec =
@@ -156,8 +156,9 @@ class CodecTest {
                         new StartPosition.AtTime(1_234),
                         OpenTransactions.SKIP);
         return List.of(
-                new DesiredStream(QualifiedName.of("shop", "orders"), labels, wish, origin),
-                new DesiredGroup(QualifiedName.of("shop", "billing"), labels, spec, Origin.NONE),
+                new DesiredObject(QualifiedName.of("shop", "orders"), labels, wish, origin)
+                        .omitting(new OmittedCounts(false, true)),
+                new DesiredObject(QualifiedName.of("shop", "billing"), labels, spec, Origin.NONE),
                 Wishes.group("shop/old", "orders").withOrigin(origin));
     }
 }

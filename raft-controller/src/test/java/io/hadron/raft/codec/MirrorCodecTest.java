@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.Cron;
@@ -76,7 +76,7 @@ class MirrorCodecTest {
         ChangeSet link =
                 ChangeSet.apply(
                         "",
-                        List.of(new DesiredLink("l", Labels.NONE, LINK, Origin.NONE)),
+                        List.of(new DesiredObject("l", Labels.NONE, LINK, Origin.NONE)),
                         ChangeSet.Options.NONE);
         StringBuilder all = new StringBuilder();
         for (MetadataCommand command :

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.AccessLevel;
 import io.hadron.core.cluster.machine.MetadataMachine;
@@ -33,7 +33,7 @@ class ScheduleCodecTest {
             new MetadataCommand.ApplyChangeSet(
                     ChangeSet.apply(
                             "",
-                            List.of(new DesiredSchedule(NAME, Labels.NONE, SPEC, Origin.NONE)),
+                            List.of(new DesiredObject(NAME, Labels.NONE, SPEC, Origin.NONE)),
                             ChangeSet.Options.NONE),
                     0,
                     5);

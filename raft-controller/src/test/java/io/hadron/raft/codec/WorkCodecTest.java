@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.Kind;
@@ -31,7 +31,9 @@ class WorkCodecTest {
                     MetadataCommand.ApplyChangeSet.of(
                             ChangeSet.apply(
                                     "",
-                                    List.of(new DesiredWork(NAME, Labels.NONE, spec, Origin.NONE)),
+                                    List.of(
+                                            new DesiredObject(
+                                                    NAME, Labels.NONE, spec, Origin.NONE)),
                                     ChangeSet.Options.NONE),
                             1);
             var entry =

@@ -13,15 +13,14 @@ import io.hadron.core.cluster.AccessCommand.StartSession;
 import io.hadron.core.cluster.AccessCommand.SweepExpired;
 import io.hadron.core.cluster.AccessCommand.UndoRequired;
 import io.hadron.core.cluster.MetadataCommand;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.PasswordHash;
@@ -79,11 +78,15 @@ public final class AccessWishes {
         return List.of(
                 Wishes.apply(
                         "a",
-                        new DesiredNamespace(NamespaceName.DEFAULT, Labels.NONE, 0, Origin.NONE)),
+                        new DesiredObject(
+                                NamespaceName.DEFAULT.value(),
+                                Labels.NONE,
+                                new NamespaceSpec(0, null),
+                                Origin.NONE)),
                 Wishes.apply(
                         "b",
-                        new DesiredRole("r", Labels.NONE, role, Origin.NONE),
-                        new DesiredIssuer("i", Labels.NONE, issuer, Origin.NONE)),
+                        new DesiredObject("r", Labels.NONE, role, Origin.NONE),
+                        new DesiredObject("i", Labels.NONE, issuer, Origin.NONE)),
                 new CreateToken("t", hash(1), roles, "anonymous", 99, 10),
                 new ReplaceAdminToken(hash(2), "node", 11),
                 new RevokeToken("c", "admin", 5, 12),

@@ -4,14 +4,10 @@ import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
 import io.hadron.core.cluster.MetadataCommand.NodeStarted;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
-import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
@@ -46,18 +42,18 @@ public final class Wishes {
         return new NodeStarted(CLUSTER, NODE, profile, STORE, session, 1, false, 1_000);
     }
 
-    public static DesiredNamespace namespace(String name) {
-        return new DesiredNamespace(new NamespaceName(name), Labels.NONE, Origin.NONE);
+    public static DesiredObject namespace(String name) {
+        return new DesiredObject(name, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE);
     }
 
-    public static DesiredStream stream(String name, int partitions) {
-        StreamWish wish = StreamWish.of(StreamSpec.standard().withPartitions(partitions));
-        return new DesiredStream(QualifiedName.parse(name), Labels.NONE, wish, Origin.NONE);
+    public static DesiredObject stream(String name, int partitions) {
+        StreamSpec wish = StreamSpec.standard().withPartitions(partitions);
+        return new DesiredObject(QualifiedName.parse(name), Labels.NONE, wish, Origin.NONE);
     }
 
-    public static DesiredGroup group(String name, String stream) {
+    public static DesiredObject group(String name, String stream) {
         GroupSpec spec = GroupSpec.of(new ObjectName(stream));
-        return new DesiredGroup(QualifiedName.parse(name), Labels.NONE, spec, Origin.NONE);
+        return new DesiredObject(QualifiedName.parse(name), Labels.NONE, spec, Origin.NONE);
     }
 
     public static ApplyChangeSet apply(String requestId, DesiredObject... objects) {

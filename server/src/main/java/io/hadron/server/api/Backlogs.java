@@ -107,18 +107,7 @@ record Backlogs(
     }
 
     private static ObjectId streamOf(SchemaObject object) {
-        return switch (object) {
-            case SchemaObject.GroupInfo group -> group.streamId();
-            case SchemaObject.PipelineInfo pipeline -> pipeline.streamId();
-            case SchemaObject.StreamInfo _,
-                    SchemaObject.NamespaceInfo _,
-                    SchemaObject.RoleInfo _,
-                    SchemaObject.WorkInfo _,
-                    SchemaObject.IssuerInfo _,
-                    SchemaObject.ScheduleInfo _,
-                    SchemaObject.LinkInfo _ ->
-                    object.id();
-        };
+        return object instanceof SchemaObject.OnStream user ? user.streamId() : object.id();
     }
 
     private Map<Long, List<ObjectBacklog>> ask(MetadataView view, Set<ObjectId> streams)

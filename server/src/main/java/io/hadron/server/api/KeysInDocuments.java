@@ -3,10 +3,10 @@ package io.hadron.server.api;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.planner.PlannedChange;
-import io.hadron.core.cluster.planner.Target;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.AddressKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +21,7 @@ final class KeysInDocuments {
     /** Returns the old or the new value of a changed field. */
     static String shown(PlannedChange change, String field, String value) {
         boolean hasAccount =
-                (change.target() instanceof Target.WorkTarget work
-                                && AddressKeys.hasAccount(work.spec()))
+                (change.spec() instanceof WorkSpec work && AddressKeys.hasAccount(work))
                         || change.fields().stream()
                                 .anyMatch(each ->
                                         List.of("spec.account", "spec.job.account")
@@ -34,8 +33,8 @@ final class KeysInDocuments {
 
     static List<String> warnings(PlannedChange change) {
         List<String> warnings = new ArrayList<>();
-        if (change.target() instanceof Target.WorkTarget work) {
-            AddressKeys.addresses(work.spec())
+        if (change.spec() instanceof WorkSpec work) {
+            AddressKeys.addresses(work)
                     .forEach((field, address) -> {
                         if (address.contains(AddressKeys.MASK)) {
                             warnings.add(masked(field) + "; apply the whole address");
@@ -47,7 +46,7 @@ final class KeysInDocuments {
                                             + ADVICE);
                         }
                     });
-            if (work.spec().endpoint() != null && work.spec().secrets().containsKey("endpoint")) {
+            if (work.endpoint() != null && work.secrets().containsKey("endpoint")) {
                 warnings.add(
                         "spec.secrets.endpoint is an ordinary secret, which is sent to spec.endpoint; to make it the address, remove spec.endpoint");
             }
@@ -62,23 +61,24 @@ final class KeysInDocuments {
     static List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
         List<Problem> problems = new ArrayList<>();
         for (DesiredObject document : documents) {
-            if (document instanceof DesiredObject.DesiredWork work) {
-                AddressKeys.addresses(work.spec())
+            if (document.spec() instanceof WorkSpec work) {
+                AddressKeys.addresses(work)
                         .forEach((field, address) -> {
                             String now =
-                                    view.object(work.ref()) instanceof SchemaObject.WorkInfo stored
+                                    view.object(document.ref())
+                                                    instanceof SchemaObject.WorkInfo stored
                                             ? stored.spec().get(field)
                                             : null;
                             boolean harms =
                                     now == null
-                                            ? work.spec().mirror() != null
+                                            ? work.mirror() != null
                                             : !now.contains(AddressKeys.MASK);
                             if (harms && address.contains(AddressKeys.MASK)) {
                                 problems.add(
                                         new Problem(
                                                 ProblemCode.INVALID_VALUE,
-                                                work.origin().of("spec." + field),
-                                                work.ref() + ": " + masked(field),
+                                                document.origin().of("spec." + field),
+                                                document.ref() + ": " + masked(field),
                                                 "read the document with the right to change it; or "
                                                         + ADVICE));
                             }

@@ -5,7 +5,6 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.PlannedChange;
 import io.hadron.core.cluster.planner.PluginIndex;
-import io.hadron.core.cluster.planner.Target;
 import io.hadron.core.model.CodeRef;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Spelling;
@@ -27,14 +26,10 @@ final class MissingPlugins {
         PluginIndex plugins = new PluginIndex(view);
         Map<io.hadron.proto.wire.ObjectRef, List<String>> warnings = new HashMap<>();
         for (PlannedChange change : plan.changes()) {
-            if (change.action() != ChangeAction.NONE
-                    && change.target() instanceof Target.WorkTarget work) {
+            if (change.action() != ChangeAction.NONE && change.spec() instanceof WorkSpec work) {
                 warnings.put(
                         SchemaWire.ref(change.ref()),
-                        of(
-                                plugins,
-                                change.ref(),
-                                Objects.requireNonNullElse(work.spec().job(), work.spec())));
+                        of(plugins, change.ref(), Objects.requireNonNullElse(work.job(), work)));
             }
         }
         ChangeResponse.Builder warned = response.toBuilder();

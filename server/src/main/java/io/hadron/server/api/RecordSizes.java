@@ -28,28 +28,28 @@ final class RecordSizes {
     List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
         List<Problem> problems = new ArrayList<>();
         for (DesiredObject document : documents) {
-            if (document instanceof DesiredObject.DesiredStream stream
-                    && stream.wish().maxRecordSize().bytes() > accepted(view, stream)) {
-                problems.add(problem(stream));
+            if (document.spec() instanceof StreamSpec stream
+                    && stream.maxRecordSize().bytes() > accepted(view, document)) {
+                problems.add(problem(document, stream));
             }
         }
         return problems;
     }
 
-    private long accepted(MetadataView view, DesiredObject.DesiredStream wanted) {
+    private long accepted(MetadataView view, DesiredObject wanted) {
         SchemaObject.StreamInfo stream = view.stream(wanted.name());
         DataSize present =
                 stream == null ? StreamSpec.DEFAULT_MAX_RECORD_SIZE : stream.spec().maxRecordSize();
         return Math.max(node.recordBytes(), present.bytes());
     }
 
-    private Problem problem(DesiredObject.DesiredStream stream) {
+    private Problem problem(DesiredObject stream, StreamSpec spec) {
         return new Problem(
                 ProblemCode.LIMIT_EXCEEDED,
                 stream.origin().of(FIELD),
                 stream.ref()
                         + ": maxRecordSize is "
-                        + stream.wish().maxRecordSize()
+                        + spec.maxRecordSize()
                         + ", but this node accepts records of up to "
                         + new DataSize(node.recordBytes()),
                 "ask for less, or raise limits.maxRecord (and limits.inbound, which must hold a"

@@ -236,22 +236,12 @@ final class SchemaAnswers {
 
     static GetResponse get(MetadataView view, GetRequest request, Guard guard) {
         GetResponse.Builder response = GetResponse.newBuilder();
-        List<SchemaObject> all = new ArrayList<>(view.namespaces());
-        view.streams().stream()
-                .filter(stream -> isListed(stream.name(), request))
-                .forEach(all::add);
-        view.groups().stream().filter(group -> isListed(group.name(), request)).forEach(all::add);
-        all.addAll(view.pipelines());
-        all.addAll(view.work());
-        all.addAll(view.schedules());
+
         List<String> kinds = List.of(request.getKind().split(",", Kind.values().length));
-        // Only on request: released programs expect every other kind to have a namespace.
-        if (!request.getKind().isEmpty()) {
-            all.addAll(view.access().roles());
-            all.addAll(view.access().issuers());
-            all.addAll(view.links());
-        }
-        for (SchemaObject object : all) {
+        for (SchemaObject object : view.objects()) {
+            if (!isListed(object, request)) {
+                continue;
+            }
             ObjectRef ref = object.ref();
             String namespace = ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace();
             boolean hidden =
@@ -278,6 +268,16 @@ final class SchemaAnswers {
                         : asked.contains("~"));
     }
 
+    private static boolean isListed(SchemaObject object, GetRequest request) {
+        return switch (object) {
+            case SchemaObject.StreamInfo stream -> isListed(stream.name(), request);
+            case SchemaObject.GroupInfo group -> isListed(group.name(), request);
+            // Only on request: released programs expect every other kind to have a namespace.
+            case SchemaObject _ ->
+                    !object.spec().kind().isClusterWide() || !request.getKind().isEmpty();
+        };
+    }
+
     private static boolean matches(String wanted, String found) {
         return wanted.isEmpty() || wanted.equals(found);
     }
@@ -290,16 +290,10 @@ final class SchemaAnswers {
         DescribeResponse.Builder response =
                 DescribeResponse.newBuilder()
                         .setObject(info(object, metadata.get().featureLevel()));
-        switch (object) {
-            case SchemaObject.NamespaceInfo _,
-                    SchemaObject.RoleInfo _,
-                    SchemaObject.IssuerInfo _,
-                    SchemaObject.ScheduleInfo _,
-                    SchemaObject.LinkInfo _,
-                    SchemaObject.WorkInfo _,
-                    SchemaObject.PipelineInfo _ -> {}
-            case SchemaObject.StreamInfo stream -> response.addAllPartitions(partitions.of(stream));
-            case SchemaObject.GroupInfo group -> response.setGroup(groups.info(group));
+        if (object instanceof SchemaObject.StreamInfo stream) {
+            response.addAllPartitions(partitions.of(stream));
+        } else if (object instanceof SchemaObject.GroupInfo group) {
+            response.setGroup(groups.info(group));
         }
         return response.build();
     }

@@ -6,8 +6,7 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
@@ -115,9 +114,9 @@ class MetadataWatchesTest {
     }
 
     private static MetadataState withPartitions(MetadataState state, int partitions) {
-        StreamWish wish = StreamWish.of(StreamSpec.standard().withPartitions(partitions));
-        DesiredStream stream =
-                new DesiredStream(QualifiedName.parse(STREAM), Labels.NONE, wish, Origin.NONE);
+        StreamSpec wish = StreamSpec.standard().withPartitions(partitions);
+        DesiredObject stream =
+                new DesiredObject(QualifiedName.parse(STREAM), Labels.NONE, wish, Origin.NONE);
         ChangeSet changes =
                 ChangeSet.apply("r" + partitions, List.of(stream), ChangeSet.Options.NONE);
         return MetadataMachine.apply(state, state.version() + 1, ApplyChangeSet.of(changes, 2_000))

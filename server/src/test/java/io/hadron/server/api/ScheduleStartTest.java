@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Cron;
 import io.hadron.core.model.Labels;
@@ -26,7 +25,7 @@ class ScheduleStartTest {
     void onlySchedulesNeedTheTimeOfTheMajority() throws RequestFailure {
         QualifiedName name = QualifiedName.of("default", "s");
         var spec = new ScheduleSpec(new Cron("0 0 1 1 0", 1, 1, 2, 2, 1), "UTC", name.name(), "t");
-        var schedule = applied(new DesiredSchedule(name, Labels.NONE, spec, Origin.NONE));
+        var schedule = applied(new DesiredObject(name, Labels.NONE, spec, Origin.NONE));
         ScheduleStart fast = new ScheduleStart(() -> OptionalLong.of(60_000));
         ScheduleStart unsure = new ScheduleStart(OptionalLong::empty);
 

@@ -197,7 +197,7 @@ class AuthenticatorTest {
                         "",
                         "",
                         true);
-        var document = new DesiredObject.DesiredIssuer("wide", Labels.NONE, spec, Origin.NONE);
+        var document = new DesiredObject("wide", Labels.NONE, spec, Origin.NONE);
         cluster.commit(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("", List.of(document), ChangeSet.Options.NONE), 1));

@@ -12,7 +12,7 @@ import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
-import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.proto.batch.RecordHeader;
@@ -57,8 +57,8 @@ class ChangeEventsTest {
         List<DesiredObject> objects = new ArrayList<>();
         names.forEach(name ->
                 objects.add(
-                        new DesiredObject.DesiredNamespace(
-                                new NamespaceName(name), Labels.NONE, Origin.NONE)));
+                        new DesiredObject(
+                                name, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE)));
         run(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("r" + state.version(), objects, ChangeSet.Options.NONE),

@@ -148,9 +148,7 @@ final class PipelineRun {
      */
     private void toggleNeighbour() {
         SimController controller = cluster.port().controller();
-        var wish =
-                new DesiredObject.DesiredPipeline(
-                        NEIGHBOUR, Labels.NONE, graphs.spec(0, false), Origin.NONE);
+        var wish = new DesiredObject(NEIGHBOUR, Labels.NONE, graphs.spec(0, false), Origin.NONE);
         List<ObjectRef> refs = List.of(wish.ref());
         change(
                 controller.state().pipeline(NEIGHBOUR) == null
@@ -189,7 +187,7 @@ final class PipelineRun {
     private PipelineInfo apply(int shape) {
         SimController controller = cluster.port().controller();
         var wish =
-                new DesiredObject.DesiredPipeline(
+                new DesiredObject(
                         PipelineSetup.PIPELINE,
                         Labels.NONE,
                         graphs.spec(shape, bug == PlantedBug.FAN_IN_ONE_SHORT),

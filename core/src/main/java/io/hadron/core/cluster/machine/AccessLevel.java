@@ -9,7 +9,6 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.planner.LongNames;
 import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.cluster.planner.Plan;
@@ -18,9 +17,13 @@ import io.hadron.core.cluster.planner.WorkflowRules;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.WorkSpec;
 import io.hadron.core.model.WorkerLevel;
 import java.util.stream.Stream;
 
@@ -101,8 +104,8 @@ public final class AccessLevel {
                 && command instanceof MetadataCommand.ApplyChangeSet apply
                 && apply.changes().objects().stream()
                         .anyMatch(object ->
-                                object instanceof DesiredObject.DesiredPipeline pipeline
-                                        && pipeline.spec().needsOutcomes());
+                                object.spec() instanceof PipelineSpec pipeline
+                                        && pipeline.needsOutcomes());
     }
 
     private static boolean isEarlyFollower(MetadataView view, MetadataCommand command) {
@@ -116,9 +119,8 @@ public final class AccessLevel {
                 && command instanceof MetadataCommand.ApplyChangeSet apply
                 && apply.changes().objects().stream()
                         .anyMatch(object ->
-                                object instanceof DesiredObject.DesiredWork work
-                                        && (work.spec().job() != null
-                                                || WorkerLevel.isNeeded(work.spec())));
+                                object.spec() instanceof WorkSpec work
+                                        && (work.job() != null || WorkerLevel.isNeeded(work)));
     }
 
     private static boolean isEarlyQuotaOrKeySet(MetadataView view, MetadataCommand command) {
@@ -126,10 +128,10 @@ public final class AccessLevel {
                 && command instanceof MetadataCommand.ApplyChangeSet apply
                 && apply.changes().objects().stream()
                         .anyMatch(object ->
-                                (object instanceof DesiredNamespace namespace
+                                (object.spec() instanceof NamespaceSpec namespace
                                                 && namespace.maxDisk() != null)
-                                        || (object instanceof DesiredObject.DesiredIssuer issuer
-                                                && IssuerSpec.isKeySet(issuer.spec().keys())));
+                                        || (object.spec() instanceof IssuerSpec issuer
+                                                && IssuerSpec.isKeySet(issuer.keys())));
     }
 
     private static boolean isEarlyHealing(MetadataView view, MetadataCommand command) {
@@ -157,8 +159,8 @@ public final class AccessLevel {
     private static boolean grantsWork(ChangeSet changes) {
         return changes.objects().stream()
                 .anyMatch(object ->
-                        object instanceof DesiredObject.DesiredRole role
-                                && role.spec().rightForWorkers().isPresent());
+                        object.spec() instanceof RoleSpec role
+                                && role.rightForWorkers().isPresent());
     }
 
     private static boolean namesWork(ChangeSet changes) {
@@ -176,7 +178,7 @@ public final class AccessLevel {
     private static boolean usesAccess(ChangeSet changes) {
         for (DesiredObject object : changes.objects()) {
             if (object.ref().kind().isAccess()
-                    || (object instanceof DesiredNamespace namespace
+                    || (object.spec() instanceof NamespaceSpec namespace
                             && namespace.maxPartitions() != null)) {
                 return true;
             }

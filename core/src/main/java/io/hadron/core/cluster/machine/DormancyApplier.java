@@ -47,15 +47,8 @@ final class DormancyApplier {
         ObjectId stream =
                 switch (object) {
                     case SchemaObject.StreamInfo own -> own.id();
-                    case SchemaObject.GroupInfo group -> group.streamId();
-                    case SchemaObject.PipelineInfo pipeline -> pipeline.streamId();
-                    case SchemaObject.ScheduleInfo schedule -> schedule.streamId();
-                    case SchemaObject.NamespaceInfo _,
-                            SchemaObject.WorkInfo _,
-                            SchemaObject.LinkInfo _,
-                            SchemaObject.RoleInfo _,
-                            SchemaObject.IssuerInfo _ ->
-                            null;
+                    case SchemaObject.OnStream user -> user.streamId();
+                    case SchemaObject _ -> null;
                 };
         if (stream != null) {
             DormancyApplier applier = new DormancyApplier(editor);

@@ -3,11 +3,11 @@ package io.hadron.core.cluster.machine;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
-import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.placement.ReplicaCost;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.Problem;
@@ -138,7 +138,7 @@ public final class HeapNeed {
         if (view.featureLevel() < FeatureLevel.TEAMS
                 || (command instanceof MetadataCommand.ApplyChangeSet apply
                         && apply.changes().objects().stream()
-                                .anyMatch(DesiredObject.DesiredNamespace.class::isInstance))) {
+                                .anyMatch(object -> object.spec() instanceof NamespaceSpec))) {
             return false;
         }
         long created =

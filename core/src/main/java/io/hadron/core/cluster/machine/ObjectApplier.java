@@ -15,12 +15,15 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.BuiltInRoles;
 import io.hadron.core.model.GroupSpec;
-import io.hadron.core.model.Labels;
+import io.hadron.core.model.IssuerSpec;
+import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.Managed;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
@@ -32,7 +35,9 @@ import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
+import io.hadron.core.model.Spec;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -113,34 +118,26 @@ final class ObjectApplier {
     private SchemaObject create(ObjectRef ref, Target target, @Nullable Managed managed) {
         ObjectMeta meta =
                 ObjectMeta.created(editor.nextObjectId(), target.labels(), managed, timeMs);
-        return switch (target) {
-            case Target.NamespaceTarget namespace ->
-                    createNamespace(
-                            new NamespaceInfo(
-                                    meta,
-                                    ref.namespaceName(),
-                                    namespace.maxPartitions(),
-                                    namespace.maxDisk()));
-            case Target.StreamTarget(Labels labels, StreamSpec spec) ->
-                    createStream(new StreamInfo(meta, ref.qualified(), spec));
-            case Target.GroupTarget(Labels labels, GroupSpec spec) -> createGroup(ref, meta, spec);
-            case Target.PipelineTarget wanted -> createPipeline(ref, meta, wanted);
-            case Target.ScheduleTarget wanted -> createSchedule(ref, meta, wanted.spec());
-            case Target.WorkTarget wanted -> {
-                WorkInfo work = new WorkInfo(meta, ref.qualified(), wanted.spec());
+        return switch (target.spec()) {
+            case NamespaceSpec spec ->
+                    createNamespace(new NamespaceInfo(meta, ref.namespaceName(), spec));
+            case StreamSpec spec -> createStream(new StreamInfo(meta, ref.qualified(), spec));
+            case GroupSpec spec -> createGroup(ref, meta, spec);
+            case PipelineSpec spec -> createPipeline(ref, meta, spec);
+            case ScheduleSpec spec -> createSchedule(ref, meta, spec);
+            case WorkSpec spec -> {
+                WorkInfo work = new WorkInfo(meta, ref.qualified(), spec);
                 editor.put(work);
                 upsertOwned(work);
                 yield work;
             }
-            case Target.LinkTarget wanted -> {
-                LinkInfo link = new LinkInfo(meta, ref.name(), wanted.spec());
+            case LinkSpec spec -> {
+                LinkInfo link = new LinkInfo(meta, ref.name(), spec);
                 editor.put(link);
                 yield link;
             }
-            case Target.RoleTarget wanted ->
-                    createAccess(new RoleInfo(meta, ref.name(), wanted.spec()));
-            case Target.IssuerTarget wanted ->
-                    createAccess(new IssuerInfo(meta, ref.name(), wanted.spec()));
+            case RoleSpec spec -> createAccess(new RoleInfo(meta, ref.name(), spec));
+            case IssuerSpec spec -> createAccess(new IssuerInfo(meta, ref.name(), spec));
         };
     }
 
@@ -153,7 +150,7 @@ final class ObjectApplier {
                         return;
                     }
                     Target next = OwnedTargets.kept(now, target);
-                    if (!changed(now, now.meta(), next).equals(now)) {
+                    if (!next.spec().equals(now.spec())) {
                         change(now, next);
                     }
                 });
@@ -200,15 +197,12 @@ final class ObjectApplier {
         return group;
     }
 
-    private PipelineInfo createPipeline(
-            ObjectRef ref, ObjectMeta meta, Target.PipelineTarget wanted) {
-        PipelineSpec spec = wanted.spec();
+    private PipelineInfo createPipeline(ObjectRef ref, ObjectMeta meta, PipelineSpec spec) {
         StreamInfo input = editor.stream(ref.qualified().sibling(spec.input()));
         if (input == null) {
             throw new IllegalStateException("planned a pipeline without its input: " + ref);
         }
-        PipelineInfo pipeline =
-                new PipelineInfo(meta, ref.qualified(), input.id(), spec, wanted.mirror());
+        PipelineInfo pipeline = new PipelineInfo(meta, ref.qualified(), input.id(), spec);
         editor.put(pipeline);
         editor.emit(new MetadataEvent.PipelineChanged(pipeline));
         DormancyApplier.wakeFor(editor, pipeline);
@@ -233,7 +227,7 @@ final class ObjectApplier {
                         : Ownership.next(
                                 now.meta(), !WorkChanges.isSkip(now, target, options), options);
         ObjectMeta meta = now.meta().changed(target.labels(), owner, timeMs);
-        SchemaObject next = changed(now, meta, target);
+        SchemaObject next = changed(now, meta, target.spec());
         editor.put(next);
         switch (next) {
             case NamespaceInfo namespace ->
@@ -264,7 +258,7 @@ final class ObjectApplier {
             }
         }
         // A deployment may stamp new labels on all objects.
-        if (next instanceof PipelineInfo || !changed(now, now.meta(), target).equals(now)) {
+        if (next instanceof PipelineInfo || !next.spec().equals(now.spec())) {
             DormancyApplier.wakeFor(editor, next);
         }
         if (now instanceof StreamInfo before && next instanceof StreamInfo after) {
@@ -283,37 +277,18 @@ final class ObjectApplier {
         }
     }
 
-    private static SchemaObject changed(SchemaObject now, ObjectMeta meta, Target target) {
+    private static SchemaObject changed(SchemaObject now, ObjectMeta meta, Spec spec) {
         return switch (now) {
-            case NamespaceInfo namespace when target instanceof Target.NamespaceTarget to ->
-                    new NamespaceInfo(meta, namespace.name(), to.maxPartitions(), to.maxDisk());
-            case StreamInfo stream when target instanceof Target.StreamTarget to ->
-                    stream.changed(meta, to.spec());
-            case GroupInfo group when target instanceof Target.GroupTarget to ->
-                    new GroupInfo(meta, group.name(), group.streamId(), to.spec());
-            case PipelineInfo pipeline when target instanceof Target.PipelineTarget to ->
-                    new PipelineInfo(
-                            meta, pipeline.name(), pipeline.streamId(), to.spec(), to.mirror());
-            case WorkInfo work when target instanceof Target.WorkTarget to ->
-                    new WorkInfo(meta, work.name(), to.spec());
-            case RoleInfo role when target instanceof Target.RoleTarget to ->
-                    new RoleInfo(meta, role.name(), to.spec());
-            case IssuerInfo issuer when target instanceof Target.IssuerTarget to ->
-                    new IssuerInfo(meta, issuer.name(), to.spec());
-            case LinkInfo link when target instanceof Target.LinkTarget to ->
-                    new LinkInfo(meta, link.name(), to.spec());
-            case ScheduleInfo schedule when target instanceof Target.ScheduleTarget to ->
-                    schedule.changed(meta, to.spec());
-            case NamespaceInfo _,
-                    LinkInfo _,
-                    ScheduleInfo _,
-                    StreamInfo _,
-                    GroupInfo _,
-                    PipelineInfo _,
-                    WorkInfo _,
-                    RoleInfo _,
-                    IssuerInfo _ ->
-                    throw new IllegalArgumentException(now + ": " + target);
+            case NamespaceInfo old -> new NamespaceInfo(meta, old.name(), (NamespaceSpec) spec);
+            case StreamInfo old -> old.changed(meta, (StreamSpec) spec);
+            case ScheduleInfo old -> old.changed(meta, (ScheduleSpec) spec);
+            case GroupInfo old -> new GroupInfo(meta, old.name(), old.streamId(), (GroupSpec) spec);
+            case PipelineInfo old ->
+                    new PipelineInfo(meta, old.name(), old.streamId(), (PipelineSpec) spec);
+            case WorkInfo old -> new WorkInfo(meta, old.name(), (WorkSpec) spec);
+            case RoleInfo old -> new RoleInfo(meta, old.name(), (RoleSpec) spec);
+            case IssuerInfo old -> new IssuerInfo(meta, old.name(), (IssuerSpec) spec);
+            case LinkInfo old -> new LinkInfo(meta, old.name(), (LinkSpec) spec);
         };
     }
 
@@ -324,30 +299,7 @@ final class ObjectApplier {
             return now;
         }
         ObjectMeta meta = now.meta().managedBy(owner);
-        SchemaObject next =
-                switch (now) {
-                    case NamespaceInfo namespace ->
-                            new NamespaceInfo(
-                                    meta,
-                                    namespace.name(),
-                                    namespace.maxPartitions(),
-                                    namespace.maxDisk());
-                    case WorkInfo work -> new WorkInfo(meta, work.name(), work.spec());
-                    case RoleInfo role -> new RoleInfo(meta, role.name(), role.spec());
-                    case IssuerInfo issuer -> new IssuerInfo(meta, issuer.name(), issuer.spec());
-                    case StreamInfo stream -> stream.changed(meta, stream.spec());
-                    case ScheduleInfo schedule -> schedule.changed(meta, schedule.spec());
-                    case LinkInfo link -> new LinkInfo(meta, link.name(), link.spec());
-                    case PipelineInfo pipeline ->
-                            new PipelineInfo(
-                                    meta,
-                                    pipeline.name(),
-                                    pipeline.streamId(),
-                                    pipeline.spec(),
-                                    pipeline.mirror());
-                    case GroupInfo group ->
-                            new GroupInfo(meta, group.name(), group.streamId(), group.spec());
-                };
+        SchemaObject next = changed(now, meta, now.spec());
         editor.put(next);
         return next;
     }

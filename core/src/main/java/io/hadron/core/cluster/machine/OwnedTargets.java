@@ -12,6 +12,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
+import io.hadron.core.model.StreamSpec;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +26,12 @@ final class OwnedTargets {
         if (origin == null) {
             return target;
         }
-        if (target instanceof Target.StreamTarget stream) {
-            return new Target.StreamTarget(Labels.NONE, stream.spec().withMirror(origin));
+        if (target instanceof Target(_, StreamSpec stream)) {
+            return new Target(Labels.NONE, stream.withMirror(origin));
         }
-        GroupSpec group = ((Target.GroupTarget) target).spec();
+        GroupSpec group = (GroupSpec) target.spec();
         StreamInfo input = editor.stream(ref.qualified().sibling(group.stream()));
-        return new Target.GroupTarget(
+        return new Target(
                 Labels.NONE,
                 group.withMirror(
                         origin instanceof MirrorSpec.Linked
@@ -53,16 +54,14 @@ final class OwnedTargets {
 
     /** Replicas follow the cluster on their own, and only a promotion ends a mirror. */
     static Target kept(SchemaObject now, Target target) {
-        if (now instanceof StreamInfo stream && target instanceof Target.StreamTarget wanted) {
-            return new Target.StreamTarget(
+        if (now instanceof StreamInfo stream && target instanceof Target(_, StreamSpec wanted)) {
+            return new Target(
                     Labels.NONE,
-                    wanted.spec()
-                            .withReplicas(stream.spec().replicas())
+                    wanted.withReplicas(stream.spec().replicas())
                             .withMirror(stream.spec().mirror()));
         }
-        return now instanceof GroupInfo group && target instanceof Target.GroupTarget wanted
-                ? new Target.GroupTarget(
-                        Labels.NONE, wanted.spec().withMirror(group.spec().mirror()))
+        return now instanceof GroupInfo group && target instanceof Target(_, GroupSpec wanted)
+                ? new Target(Labels.NONE, wanted.withMirror(group.spec().mirror()))
                 : target;
     }
 }

@@ -198,7 +198,7 @@ final class PromotionApplier {
                             pipeline.meta().revised(command.timeMs()),
                             pipeline.name(),
                             stream.id(),
-                            pipeline.spec());
+                            pipeline.spec().withMirror(false));
             store(local, new MetadataEvent.PipelineChanged(local));
         }
         for (ControlGroup data : state.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {

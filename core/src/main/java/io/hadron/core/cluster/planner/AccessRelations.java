@@ -15,6 +15,7 @@ import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
+import io.hadron.core.model.SpecReference;
 import io.hadron.core.model.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,20 +34,14 @@ public final class AccessRelations {
     private static final int MAX_HINTS = 10;
 
     private final MetadataView state;
-    private final SortedMap<ObjectRef, PlannedChange> planned;
-    private final Predicate<ObjectRef> exists;
+    private final PlannedState after;
     private final List<Problem> problems;
     private int hints;
 
-    AccessRelations(
-            MetadataView state,
-            SortedMap<ObjectRef, PlannedChange> planned,
-            Predicate<ObjectRef> exists,
-            List<Problem> problems) {
-        this.state = state;
-        this.planned = planned;
-        this.exists = exists;
-        this.problems = problems;
+    AccessRelations(PlannedState after) {
+        this.after = after;
+        this.state = after.before();
+        this.problems = after.problems();
     }
 
     /**
@@ -67,7 +61,7 @@ public final class AccessRelations {
 
     void check() {
         List<PlannedChange> changes =
-                planned.values().stream().filter(change -> change.ref().kind().isAccess()).toList();
+                after.changes().stream().filter(change -> change.ref().kind().isAccess()).toList();
         if (changes.isEmpty()) {
             return;
         }
@@ -75,15 +69,15 @@ public final class AccessRelations {
         for (PlannedChange change : changes) {
             if (BuiltInRoles.contains(change.ref())) {
                 checkUntouched(change);
-            } else if (change.target() instanceof Target.RoleTarget role) {
+            } else if (change.spec() instanceof RoleSpec role) {
                 checkCount(
                         change.origin().of("spec.allow"),
-                        role.spec().patternCount(),
+                        role.patternCount(),
                         "patterns in " + change.ref(),
                         RoleSpec.MAX_PATTERNS);
-            } else if (change.target() instanceof Target.IssuerTarget issuer) {
-                checkRolesOf(change, issuer.spec());
-                checkKeysOf(change, issuer.spec());
+            } else if (change.spec() instanceof IssuerSpec issuer) {
+                checkRolesOf(change, issuer);
+                checkKeysOf(change, issuer);
             } else if (change.ref().kind() == Kind.ROLE) {
                 deleted.add(change.ref().name());
             }
@@ -92,12 +86,12 @@ public final class AccessRelations {
         checkIssuersDiffer(changes);
         checkCount(
                 Place.NONE,
-                state.access().roles().size() - BuiltInRoles.ALL.size() + added(changes, Kind.ROLE),
+                state.access().roles().size() - BuiltInRoles.ALL.size() + after.added(Kind.ROLE),
                 "roles",
                 AccessLimits.MAX_ROLES);
         checkCount(
                 Place.NONE,
-                state.access().issuers().size() + added(changes, Kind.ISSUER),
+                state.access().issuers().size() + after.added(Kind.ISSUER),
                 "issuers",
                 AccessLimits.MAX_ISSUERS);
         checkBytes(changes);
@@ -121,15 +115,14 @@ public final class AccessRelations {
                 spec.roles().size(),
                 "items in the roles of " + issuer.ref(),
                 IssuerSpec.MAX_MAPPINGS);
-        for (int i = 0; i < spec.roles().size(); i++) {
-            String role = spec.roles().get(i).role();
-            if (!exists.test(ObjectRef.of(Kind.ROLE, role))) {
-                Place place = issuer.origin().of("spec.roles[" + i + "].role");
+        for (SpecReference role : issuer.references()) {
+            if (!after.exists(role.target())) {
+                Place place = after.place(issuer.ref(), role.field());
                 problems.add(
                         unknownRole(
                                 issuer.ref(),
                                 place,
-                                role,
+                                role.target().name(),
                                 hints++ < MAX_HINTS ? roleNames() : List.of()));
             }
         }
@@ -151,8 +144,8 @@ public final class AccessRelations {
     private List<String> roleNames() {
         return Stream.concat(
                         state.access().roles().stream().map(RoleInfo::ref),
-                        planned.keySet().stream())
-                .filter(ref -> ref.kind() == Kind.ROLE && exists.test(ref))
+                        after.planned().keySet().stream())
+                .filter(ref -> ref.kind() == Kind.ROLE && after.exists(ref))
                 .map(ObjectRef::name)
                 .toList();
     }
@@ -176,7 +169,7 @@ public final class AccessRelations {
         state.access().users().forEach(user -> note(holders, user.ref(), user.roles()));
         state.access().tokens().forEach(token -> note(holders, token.ref(), token.roles()));
         holders.values().removeIf(List::isEmpty);
-        holders.forEach((role, refs) -> problems.add(inUse(role, refs)));
+        holders.forEach(this::inUse);
     }
 
     private static void note(
@@ -189,15 +182,13 @@ public final class AccessRelations {
         }
     }
 
-    private static Problem inUse(String role, List<ObjectRef> holders) {
+    private void inUse(String role, List<ObjectRef> holders) {
         String others =
                 holders.size() == 1 ? " has it" : " and " + (holders.size() - 1) + " more have it";
-        return Problem.of(
-                ProblemCode.IN_USE,
-                ObjectRef.of(Kind.ROLE, role)
-                        + " cannot be deleted: "
-                        + holders.getFirst()
-                        + others,
+        after.refuseRemoval(
+                ObjectRef.of(Kind.ROLE, role),
+                Place.NONE,
+                holders.getFirst() + others,
                 "first revoke its tokens, delete its users and remove it from issuers; or apply it with an empty spec, which allows nothing");
     }
 
@@ -209,8 +200,8 @@ public final class AccessRelations {
         SortedMap<String, ObjectRef> seen = new TreeMap<>();
         untouchedIssuers().forEach(issuer -> seen.put(key(issuer.spec()), issuer.ref()));
         for (PlannedChange change : changes) {
-            if (change.target() instanceof Target.IssuerTarget wanted) {
-                ObjectRef other = seen.putIfAbsent(key(wanted.spec()), change.ref());
+            if (change.spec() instanceof IssuerSpec wanted) {
+                ObjectRef other = seen.putIfAbsent(key(wanted), change.ref());
                 if (other != null) {
                     problems.add(
                             new Problem(
@@ -229,7 +220,7 @@ public final class AccessRelations {
 
     private List<IssuerInfo> untouchedIssuers() {
         return state.access().issuers().stream()
-                .filter(issuer -> !planned.containsKey(issuer.ref()))
+                .filter(issuer -> !after.touches(issuer.ref()))
                 .toList();
     }
 
@@ -237,12 +228,12 @@ public final class AccessRelations {
         long growth = 0;
         for (PlannedChange change : changes) {
             SchemaObject now = state.object(change.ref());
-            growth += bytes(change.target()) - (now == null ? 0 : bytes(SpecFields.target(now)));
+            growth += bytes(change.target()) - (now == null ? 0 : bytes(Target.of(now)));
         }
         long present =
                 Stream.<SchemaObject>concat(
                                 state.access().roles().stream(), state.access().issuers().stream())
-                        .mapToLong(object -> bytes(SpecFields.target(object)))
+                        .mapToLong(object -> bytes(Target.of(object)))
                         .sum();
         long room = AccessLimits.documentRoom(state);
         if (growth > 0 && present + growth > room) {
@@ -257,26 +248,15 @@ public final class AccessRelations {
     }
 
     private static long bytes(@Nullable Target target) {
-        if (target instanceof Target.RoleTarget role) {
-            return AccessLimits.bytes(role.spec()) + AccessLimits.bytes(role.labels());
+        if (target instanceof Target(_, RoleSpec role)) {
+            return AccessLimits.bytes(role) + AccessLimits.bytes(target.labels());
         }
-        return target instanceof Target.IssuerTarget issuer
-                ? AccessLimits.bytes(issuer.spec()) + AccessLimits.bytes(issuer.labels())
+        return target instanceof Target(_, IssuerSpec issuer)
+                ? AccessLimits.bytes(issuer) + AccessLimits.bytes(target.labels())
                 : 0;
     }
 
-    private static int added(List<PlannedChange> changes, Kind kind) {
-        return changes.stream().mapToInt(change -> Relations.added(change, kind)).sum();
-    }
-
     private void checkCount(Place place, int count, String what, int limit) {
-        if (count > limit) {
-            problems.add(
-                    new Problem(
-                            ProblemCode.LIMIT_EXCEEDED,
-                            place,
-                            "there would be " + count + " " + what + ", " + limit + " are allowed",
-                            "merge or remove some"));
-        }
+        after.checkLimit(place, count, what, limit, "merge or remove some");
     }
 }

@@ -1,7 +1,7 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectRef;
@@ -47,25 +47,25 @@ final class CompactedInputs {
         streams.put(stream.qualified(), new Planned(spec, origin));
     }
 
-    void check(DesiredPipeline pipeline) {
-        QualifiedName input = pipeline.name().sibling(pipeline.spec().input());
+    void check(DesiredObject pipeline, PipelineSpec spec) {
+        QualifiedName input = pipeline.name().sibling(spec.input());
         StreamSpec stream = after(input);
-        Map<String, String> waits = waits(pipeline.spec());
+        Map<String, String> waits = waits(spec);
         if (stream == null || !stream.retention().compact()) {
             return;
         }
         if (waits.isEmpty()) {
-            warnOfTriggers(pipeline, input);
+            warnOfTriggers(pipeline, spec, input);
             return;
         }
         String first = waits.values().iterator().next();
         if (state.object(pipeline.ref()) instanceof PipelineInfo now
-                && now.spec().input().equals(pipeline.spec().input())) {
+                && now.spec().input().equals(spec.input())) {
             waits.keySet().removeAll(waits(now.spec()).keySet());
         }
         String message = "it waits for events of the compacted stream " + input + ": " + HARM;
         if (!waits.isEmpty()
-                && !pipeline.mirror()
+                && !spec.mirror()
                 && !(stream.mirror() instanceof MirrorSpec.Restored)) {
             problems.add(
                     new Problem(
@@ -80,8 +80,8 @@ final class CompactedInputs {
         }
     }
 
-    private void warnOfTriggers(DesiredPipeline pipeline, QualifiedName input) {
-        if (!pipeline.spec().triggers().isEmpty()) {
+    private void warnOfTriggers(DesiredObject pipeline, PipelineSpec spec, QualifiedName input) {
+        if (!spec.triggers().isEmpty()) {
             warnings.add(
                     new Warning(
                             pipeline.ref(),

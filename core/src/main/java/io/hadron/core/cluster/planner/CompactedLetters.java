@@ -1,13 +1,16 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StreamSpec;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +53,7 @@ final class CompactedLetters {
 
     private void checkUntouched(SchemaObject user) {
         ObjectRef owner = Owned.ownerOrSelf(user.ref());
-        QualifiedName stream = lettersOf(user.ref(), SpecFields.target(user));
+        QualifiedName stream = lettersOf(user.ref(), Target.of(user));
         PlannedChange change = stream == null ? null : planned.get(ObjectRef.stream(stream));
         if (change != null && compacts(change) && !planned.containsKey(owner)) {
             problems.add(
@@ -66,10 +69,10 @@ final class CompactedLetters {
 
     private static @Nullable QualifiedName lettersOf(ObjectRef ref, @Nullable Target target) {
         ObjectName name = null;
-        if (target instanceof Target.GroupTarget group) {
-            name = group.spec().deadLetter();
-        } else if (target instanceof Target.PipelineTarget pipeline) {
-            name = pipeline.spec().deadLetter();
+        if (target instanceof Target(_, GroupSpec group)) {
+            name = group.deadLetter();
+        } else if (target instanceof Target(_, PipelineSpec pipeline)) {
+            name = pipeline.deadLetter();
         }
         return name == null ? null : ref.qualified().sibling(name);
     }
@@ -81,7 +84,6 @@ final class CompactedLetters {
     }
 
     private static boolean compacts(PlannedChange change) {
-        return change.target() instanceof Target.StreamTarget stream
-                && stream.spec().retention().compact();
+        return change.spec() instanceof StreamSpec stream && stream.retention().compact();
     }
 }

@@ -1,6 +1,6 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.Retention;
@@ -17,7 +17,7 @@ final class CompactionRules {
     /**
      * @param now null for a new stream
      */
-    static List<Problem> problems(DesiredStream wish, @Nullable StreamSpec now, StreamSpec next) {
+    static List<Problem> problems(DesiredObject wish, @Nullable StreamSpec now, StreamSpec next) {
         List<Problem> problems = new ArrayList<>();
         boolean compact = next.retention().compact();
         if (compact && next.retention().size() != null) {
@@ -76,7 +76,7 @@ final class CompactionRules {
     }
 
     private static Problem refusal(
-            DesiredStream wish, String field, String message, String advice) {
+            DesiredObject wish, String field, String message, String advice) {
         return new Problem(
                 ProblemCode.INVALID_VALUE,
                 wish.origin().of(field),

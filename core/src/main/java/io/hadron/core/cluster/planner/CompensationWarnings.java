@@ -1,7 +1,8 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.planner.StageGraph.Node;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec.Dependency;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -21,23 +22,25 @@ import org.jspecify.annotations.Nullable;
 final class CompensationWarnings {
     private static final int MOST = 20;
 
-    private final DesiredPipeline pipeline;
+    private final DesiredObject pipeline;
+    private final PipelineSpec spec;
     private final StageGraph graph;
     private final List<Rehearsal> runs;
 
     /** Many rehearsals show the same fault, so the key names the fault. */
     private final Map<String, Warning> warnings = new LinkedHashMap<>();
 
-    private CompensationWarnings(DesiredPipeline pipeline) {
+    private CompensationWarnings(DesiredObject pipeline, PipelineSpec spec) {
         this.pipeline = pipeline;
-        this.graph = new StageGraph(pipeline.spec());
+        this.spec = spec;
+        this.graph = new StageGraph(spec);
         this.runs = Rehearsal.all(graph);
     }
 
-    static List<Warning> of(DesiredPipeline pipeline) {
-        return pipeline.spec().stages().stream().allMatch(stage -> stage.onFailure().isEmpty())
+    static List<Warning> of(DesiredObject pipeline, PipelineSpec spec) {
+        return spec.stages().stream().allMatch(stage -> stage.onFailure().isEmpty())
                 ? List.of()
-                : new CompensationWarnings(pipeline).find();
+                : new CompensationWarnings(pipeline, spec).find();
     }
 
     private List<Warning> find() {
@@ -219,7 +222,7 @@ final class CompensationWarnings {
                 .findFirst()
                 .map(node -> "after " + node.name())
                 .orElse(
-                        pipeline.spec().deadLetter() == null || failure.recovering()
+                        spec.deadLetter() == null || failure.recovering()
                                 ? null
                                 : "as a dead letter");
     }

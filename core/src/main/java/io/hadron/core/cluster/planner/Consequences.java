@@ -3,6 +3,7 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
@@ -17,11 +18,11 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
-import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +85,8 @@ public final class Consequences {
     private void accessChange(SchemaObject now, @Nullable Target target, PartitionQuotas quotas) {
         if (now instanceof IssuerInfo issuer
                 && issuer.spec().login()
-                && target instanceof Target.IssuerTarget wanted
-                && !issuer.spec().equals(wanted.spec())) {
+                && target instanceof Target(_, IssuerSpec wanted)
+                && !issuer.spec().equals(wanted)) {
             warn(now, "its sessions end: people have to log in again");
         } else if (now instanceof SchemaObject.NamespaceInfo namespace) {
             String excess = quotas.excess(namespace.name());
@@ -97,13 +98,9 @@ public final class Consequences {
 
     private void removal(PlannedChange change, SchemaObject now) {
         switch (now) {
-            case SchemaObject.NamespaceInfo _,
-                    RoleInfo _,
-                    SchemaObject.ScheduleInfo _,
-                    SchemaObject.LinkInfo _ -> {}
             case WorkInfo work -> {
-                if (change.target() instanceof Target.WorkTarget next
-                        && !next.spec().equals(work.spec().with("reset", next.spec().reset()))) {
+                if (change.spec() instanceof WorkSpec next
+                        && !next.equals(work.spec().with("reset", next.reset()))) {
                     warn(now, "it starts at once, also if it was paused");
                 }
                 GroupInfo input = state.group(work.owned(Owned.INPUT));
@@ -133,6 +130,7 @@ public final class Consequences {
                             now,
                             backlogs.apply(now).unfinished(),
                             "open instances end without their remaining stages");
+            case SchemaObject _ -> {}
         }
     }
 
@@ -172,15 +170,15 @@ public final class Consequences {
     }
 
     private void change(SchemaObject now, @Nullable Target target) {
-        if (now instanceof StreamInfo stream && target instanceof Target.StreamTarget next) {
-            streamChange(stream, next.spec());
-        } else if (now instanceof GroupInfo group && target instanceof Target.GroupTarget next) {
-            groupChange(group, next.spec());
+        if (now instanceof StreamInfo stream && target instanceof Target(_, StreamSpec next)) {
+            streamChange(stream, next);
+        } else if (now instanceof GroupInfo group && target instanceof Target(_, GroupSpec next)) {
+            groupChange(group, next);
         } else if (now instanceof PipelineInfo pipeline
-                && target instanceof Target.PipelineTarget next) {
-            pipelineChange(pipeline, next.spec());
-        } else if (now instanceof WorkInfo work && target instanceof Target.WorkTarget next) {
-            WorkChanges.warnings(work.spec(), next.spec()).forEach(text -> warn(now, text));
+                && target instanceof Target(_, PipelineSpec next)) {
+            pipelineChange(pipeline, next);
+        } else if (now instanceof WorkInfo work && target instanceof Target(_, WorkSpec next)) {
+            WorkChanges.warnings(work.spec(), next).forEach(text -> warn(now, text));
         }
     }
 

@@ -80,7 +80,7 @@ record HarmfulWork(MetadataView state, Map<ObjectRef, PlannedChange> planned) {
         return target != null
                 && change.action() != ChangeAction.NONE
                 && change.ref().kind() != Kind.JOB
-                && !(target instanceof Target.WorkTarget work && isCopy(work.spec()));
+                && !(target instanceof Target(_, WorkSpec work) && isCopy(work));
     }
 
     private static boolean isCopy(@Nullable WorkSpec spec) {
@@ -96,7 +96,7 @@ record HarmfulWork(MetadataView state, Map<ObjectRef, PlannedChange> planned) {
         ObjectRef ref = new ObjectRef(Kind.STREAM, user.namespace(), name);
         PlannedChange change = changes.get(ref);
         if (change != null) {
-            return change.target() instanceof Target.StreamTarget stream ? stream.spec() : null;
+            return change.spec() instanceof StreamSpec stream ? stream : null;
         }
         return state.object(ref) instanceof SchemaObject.StreamInfo stream ? stream.spec() : null;
     }

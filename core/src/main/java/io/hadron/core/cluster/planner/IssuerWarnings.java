@@ -2,7 +2,6 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.model.IssuerSpec;
-import io.hadron.core.model.Labels;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PublicIssuers;
 import java.util.function.BiConsumer;
@@ -16,7 +15,7 @@ final class IssuerWarnings {
 
     static void check(Plan plan, BiConsumer<ObjectRef, String> warnings) {
         for (PlannedChange change : plan.changes()) {
-            if (change.target() instanceof Target.IssuerTarget(Labels _, IssuerSpec spec)) {
+            if (change.spec() instanceof IssuerSpec spec) {
                 if (PublicIssuers.admitsAnybody(spec)) {
                     warnings.accept(
                             change.ref(),

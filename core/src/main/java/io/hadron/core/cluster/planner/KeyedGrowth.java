@@ -5,11 +5,13 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StreamSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,12 +45,12 @@ record KeyedGrowth(
             }
             PlannedChange growth = planned.get(input.ref());
             if (growth != null
-                    && growth.target() instanceof Target.StreamTarget next
-                    && next.spec().partitions() > input.spec().partitions()) {
+                    && growth.spec() instanceof StreamSpec next
+                    && next.partitions() > input.spec().partitions()) {
                 boolean becomesKeyed =
                         own != null
-                                && own.target() instanceof Target.PipelineTarget wanted
-                                && wanted.spec().findsByKey();
+                                && own.spec() instanceof PipelineSpec wanted
+                                && wanted.findsByKey();
                 if (!forwardsEvents()) {
                     checkGrowth(growth, pipeline, becomesKeyed || pipeline.spec().findsByKey());
                 } else if (pipeline.spec().unique()) {
@@ -109,18 +111,17 @@ record KeyedGrowth(
     /** A mirror follows its source, which knows nothing of this cluster's pipelines. */
     private void checkMirror(PlannedChange change, Map<ObjectRef, PlannedChange> planned) {
         if (change.action() == ChangeAction.NONE
-                || !(change.target() instanceof Target.PipelineTarget pipeline)
+                || !(change.spec() instanceof PipelineSpec pipeline)
                 || pipeline.mirror()
-                || !pipeline.spec().findsByKey()) {
+                || !pipeline.findsByKey()) {
             return;
         }
-        ObjectRef input =
-                ObjectRef.stream(change.ref().qualified().sibling(pipeline.spec().input()));
+        ObjectRef input = ObjectRef.stream(change.ref().qualified().sibling(pipeline.input()));
         PlannedChange next = planned.get(input);
         SchemaObject now = state.object(input);
-        Target after = next != null ? next.target() : now == null ? null : SpecFields.target(now);
-        if (after instanceof Target.StreamTarget stream
-                && stream.spec().mirror() instanceof MirrorSpec.Linked) {
+        Target after = next != null ? next.target() : now == null ? null : Target.of(now);
+        if (after instanceof Target(_, StreamSpec stream)
+                && stream.mirror() instanceof MirrorSpec.Linked) {
             warnings.accept(
                     change.ref(),
                     forwardsEvents()

@@ -4,15 +4,15 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.Names;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
-import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.SpecReference;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -42,32 +42,14 @@ public final class LongNames {
     }
 
     private static Stream<String> streamsOf(DesiredObject object) {
-        return switch (object) {
-            case DesiredObject.DesiredStream stream -> Stream.of(stream.ref().name());
-            case DesiredObject.DesiredGroup group ->
-                    Stream.concat(
-                                    Stream.of(group.spec().stream()),
-                                    Stream.ofNullable(group.spec().deadLetter()))
-                            .map(ObjectName::value);
-            case DesiredObject.DesiredPipeline pipeline ->
-                    Stream.concat(
-                                    Stream.of(pipeline.spec().input()),
-                                    pipeline.spec().targets(pipeline.name()).stream()
-                                            .map(QualifiedName::name))
-                            .map(ObjectName::value);
-            case DesiredObject.DesiredSchedule schedule ->
-                    Stream.of(schedule.spec().stream().value());
-            case DesiredObject.DesiredWork work ->
-                    Stream.concat(
-                            Stream.ofNullable(work.spec().reads()),
-                            Stream.ofNullable(work.spec().output()));
-            case DesiredObject.DesiredRole role ->
-                    role.spec().allow().stream().flatMap(LongNames::namesOf);
-            case DesiredObject.DesiredNamespace _,
-                    DesiredObject.DesiredIssuer _,
-                    DesiredObject.DesiredLink _ ->
-                    Stream.empty();
-        };
+        if (object.spec() instanceof RoleSpec role) {
+            return role.allow().stream().flatMap(LongNames::namesOf);
+        }
+        return Stream.concat(
+                        Stream.of(object.ref()),
+                        object.spec().references(object.ref()).stream().map(SpecReference::target))
+                .filter(ref -> ref.kind() == Kind.STREAM)
+                .map(ObjectRef::name);
     }
 
     private static Stream<String> namesOf(RoleSpec.Rule rule) {

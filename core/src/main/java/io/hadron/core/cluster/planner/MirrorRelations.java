@@ -1,6 +1,5 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.LinkSpec;
@@ -8,107 +7,71 @@ import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
-import io.hadron.core.model.Problem;
-import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Place;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.Spec;
+import io.hadron.core.model.SpecReference;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the references to links and mirrors, in the state after the change set. */
-final class MirrorRelations {
+record MirrorRelations(PlannedState after) {
     private static final String DEFAULT_PORT = ":7400";
-
-    private final MetadataView state;
-    private final Map<ObjectRef, PlannedChange> planned;
-    private final Predicate<ObjectRef> exists;
-    private final List<Problem> problems;
-
-    MirrorRelations(
-            MetadataView state,
-            Map<ObjectRef, PlannedChange> planned,
-            Predicate<ObjectRef> exists,
-            List<Problem> problems) {
-        this.state = state;
-        this.planned = planned;
-        this.exists = exists;
-        this.problems = problems;
-    }
 
     /**
      * Untouched writers need no check: a stream becomes a mirror only by a replacement, which they
      * prevent.
      */
     void check() {
-        int links = state.links().size();
-        for (PlannedChange change : planned.values()) {
-            links += Relations.added(change, Kind.LINK);
-            switch (change.target()) {
+        for (PlannedChange change : after.changes()) {
+            switch (change.spec()) {
                 case null -> checkUnused(change.ref());
-                case Target.StreamTarget stream -> checkSource(change, stream.spec());
-                case Target.GroupTarget group -> checkGroup(change, group.spec());
-                case Target.PipelineTarget pipeline when pipeline.mirror() ->
-                        checkFollowed(change, pipeline.spec().input());
-                case Target.ScheduleTarget schedule when schedule.spec().mirror() ->
-                        checkFollowed(change, schedule.spec().stream());
-                case Target.PipelineTarget pipeline ->
-                        pipeline.spec()
-                                .targets(change.ref().qualified())
+                case StreamSpec stream -> checkSource(change, stream);
+                case GroupSpec group -> checkGroup(change, group);
+                case PipelineSpec pipeline when pipeline.follows() ->
+                        checkFollowed(change, pipeline.input());
+                case ScheduleSpec schedule when schedule.follows() ->
+                        checkFollowed(change, schedule.stream());
+                case WorkSpec work when work.follows() -> checkConnector(change, work);
+                case PipelineSpec pipeline ->
+                        pipeline.targets(change.ref().qualified())
                                 .forEach(stream -> checkOutput(change, "stages", stream));
-                case Target.WorkTarget work when work.follows() ->
-                        checkConnector(change, work.spec());
-                case Target.WorkTarget work -> {
-                    String output = work.spec().output();
-                    if (output != null) {
-                        checkOutput(
-                                change,
-                                "output",
-                                QualifiedName.of(change.ref().namespace(), output));
+                case Spec _ -> {
+                    for (SpecReference used : change.references()) {
+                        if (used.isWritten()) {
+                            checkOutput(change, used.field(), used.target().qualified());
+                        }
                     }
                 }
-                case Target.ScheduleTarget schedule ->
-                        checkOutput(
-                                change,
-                                "stream",
-                                change.ref().qualified().sibling(schedule.spec().stream()));
-                case Target.LinkTarget _,
-                        Target.NamespaceTarget _,
-                        Target.RoleTarget _,
-                        Target.IssuerTarget _ -> {}
             }
         }
-        if (links > LinkSpec.MAX_LINKS) {
-            problems.add(
-                    Problem.of(
-                            ProblemCode.LIMIT_EXCEEDED,
-                            "there would be "
-                                    + links
-                                    + " links, "
-                                    + LinkSpec.MAX_LINKS
-                                    + " are allowed",
-                            "one link serves all mirrors of a source; delete the others"));
-        }
+        after.checkLimit(
+                Place.NONE,
+                (long) after.before().links().size() + after.added(Kind.LINK),
+                "links",
+                LinkSpec.MAX_LINKS,
+                "one link serves all mirrors of a source; delete the others");
     }
 
     private void checkUnused(ObjectRef deleted) {
         if (deleted.kind() != Kind.LINK) {
             return;
         }
-        for (StreamInfo stream : state.streams()) {
+        for (StreamInfo stream : after.before().streams()) {
             if (stream.spec().usesLink(deleted.name())
-                    && !planned.containsKey(Owned.ownerOrSelf(stream.ref()))) {
-                problems.add(
-                        Problem.of(
-                                ProblemCode.IN_USE,
-                                deleted + " cannot be deleted: " + stream.ref() + " needs it",
-                                "promote or delete its mirrors first"));
+                    && !after.touches(Owned.ownerOrSelf(stream.ref()))) {
+                after.refuseRemoval(
+                        deleted,
+                        Place.NONE,
+                        stream.ref() + " needs it",
+                        "promote or delete its mirrors first");
                 return;
             }
         }
@@ -119,17 +82,12 @@ final class MirrorRelations {
             return;
         }
         ObjectRef link = ObjectRef.of(Kind.LINK, source.link());
-        if (!exists.test(link)) {
-            refuse(
-                    change,
-                    "mirror.link",
-                    link + " does not exist",
-                    "create the link in the same change set, or correct the name");
-        } else if (source.stream().equals(change.ref().qualified())
-                && after(link) instanceof Target.LinkTarget way
-                && way.spec().addresses().stream().anyMatch(this::isOwnAddress)) {
-            refuse(
-                    change,
+        if (after.checkExists(change.ref(), change.references().getFirst())
+                && source.stream().equals(change.ref().qualified())
+                && after.spec(link) instanceof LinkSpec way
+                && way.addresses().stream().anyMatch(this::isOwnAddress)) {
+            after.refuse(
+                    change.ref(),
                     "mirror",
                     link + " leads to this cluster, so the stream would mirror itself",
                     "apply the documents to the other cluster, or correct the link's url");
@@ -137,7 +95,7 @@ final class MirrorRelations {
     }
 
     private boolean isOwnAddress(String address) {
-        return state.nodes().stream()
+        return after.before().nodes().stream()
                 .map(node -> node.profile().address())
                 .anyMatch(own ->
                         own.equalsIgnoreCase(address)
@@ -147,9 +105,11 @@ final class MirrorRelations {
     private void checkGroup(PlannedChange change, GroupSpec spec) {
         QualifiedName group = change.ref().qualified();
         QualifiedName stream = group.sibling(spec.stream());
-        if (spec.mirror() && after(ObjectRef.stream(stream)) != null && origin(stream) == null) {
-            refuse(
-                    change,
+        if (spec.mirror()
+                && after.spec(ObjectRef.stream(stream)) != null
+                && origin(stream) == null) {
+            after.refuse(
+                    change.ref(),
                     "mirror",
                     stream + " is no mirror, so the group has nothing to follow",
                     "remove mirror: true; a promotion has removed it in the cluster");
@@ -162,10 +122,10 @@ final class MirrorRelations {
 
     private void checkFollowed(PlannedChange change, ObjectName name) {
         QualifiedName stream = change.ref().qualified().sibling(name);
-        if (after(ObjectRef.stream(stream)) != null
+        if (after.spec(ObjectRef.stream(stream)) != null
                 && !(origin(stream) instanceof MirrorSpec.Linked)) {
-            refuse(
-                    change,
+            after.refuse(
+                    change.ref(),
                     "mirror",
                     stream + " is no mirror of a link, so there is nothing to follow",
                     "remove mirror: true; a promotion has removed it in the cluster");
@@ -179,16 +139,16 @@ final class MirrorRelations {
         List<String> streams = new ArrayList<>(spec.streams());
         String handled = spec.pipeline();
         if (handled != null
-                && after(new ObjectRef(Kind.PIPELINE, namespace, handled))
-                        instanceof Target.PipelineTarget pipeline) {
-            streams.add(pipeline.spec().input().value());
+                && after.spec(new ObjectRef(Kind.PIPELINE, namespace, handled))
+                        instanceof PipelineSpec pipeline) {
+            streams.add(pipeline.input().value());
         }
         for (String name : streams) {
             QualifiedName stream = QualifiedName.of(namespace, name);
             if (!(origin(stream) instanceof MirrorSpec.Linked source
                     && source.link().equals(link))) {
-                refuse(
-                        change,
+                after.refuse(
+                        change.ref(),
                         "mirror",
                         stream + " is no mirror of the link " + link,
                         "mirror that stream too; after a promotion, remove spec.mirror");
@@ -204,34 +164,16 @@ final class MirrorRelations {
     }
 
     private void refuseWriting(PlannedChange change, String field, QualifiedName stream) {
-        refuse(
-                change,
+        after.refuse(
+                change.ref(),
                 field,
                 "it cannot write to the mirror " + stream,
                 "name a local stream, or promote the mirror first");
     }
 
     private @Nullable MirrorSpec origin(QualifiedName name) {
-        return after(ObjectRef.stream(name)) instanceof Target.StreamTarget stream
-                ? stream.spec().mirror()
+        return after.spec(ObjectRef.stream(name)) instanceof StreamSpec stream
+                ? stream.mirror()
                 : null;
-    }
-
-    private @Nullable Target after(ObjectRef ref) {
-        PlannedChange change = planned.get(ref);
-        if (change != null) {
-            return change.target();
-        }
-        SchemaObject now = state.object(ref);
-        return now == null ? null : SpecFields.target(now);
-    }
-
-    private void refuse(PlannedChange change, String field, String message, String advice) {
-        problems.add(
-                new Problem(
-                        ProblemCode.INVALID_VALUE,
-                        change.origin().of("spec." + field),
-                        change.ref() + ": " + message,
-                        advice));
     }
 }

@@ -2,18 +2,17 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,18 +33,15 @@ public final class MirrorRules {
     }
 
     static boolean areUsedBy(DesiredObject wish) {
-        return wish instanceof DesiredLink
-                || (wish instanceof DesiredWork work && work.spec().restore() != null)
-                || (wish instanceof DesiredStream stream && stream.wish().mirror() != null)
-                || (wish instanceof DesiredGroup group && group.spec().mirror());
+        return wish.spec() instanceof LinkSpec
+                || (wish.spec() instanceof WorkSpec work && work.restore() != null)
+                || (wish.spec() instanceof StreamSpec stream && stream.mirror() != null)
+                || (wish.spec() instanceof GroupSpec group && group.mirror());
     }
 
     /** Returns true for a following pipeline, schedule or connector. */
     public static boolean followsWorkflow(DesiredObject wish) {
-        return (wish instanceof DesiredObject.DesiredPipeline pipeline && pipeline.mirror())
-                || (wish instanceof DesiredWork work && work.spec().mirror() != null)
-                || (wish instanceof DesiredObject.DesiredSchedule schedule
-                        && schedule.spec().mirror());
+        return wish.spec().follows() && wish.ref().kind() != Kind.GROUP;
     }
 
     /**
@@ -64,7 +60,7 @@ public final class MirrorRules {
      * @param now null for a new or replaced stream
      */
     static StreamSpec followed(
-            DesiredStream wish, @Nullable StreamInfo now, StreamSpec next, List<Problem> problems) {
+            DesiredObject wish, @Nullable StreamInfo now, StreamSpec next, List<Problem> problems) {
         if (!(next.mirror() instanceof MirrorSpec.Linked)) {
             return next;
         }
@@ -103,13 +99,13 @@ public final class MirrorRules {
                                         "repeat hadron backup restore, or delete the stream";
                             }));
         }
-        return now != null && SpecFields.target(now).follows()
+        return now != null && now.spec().follows()
                 ? Optional.of(
                         refusal(
                                 wish,
                                 "it follows the source of its stream, and spec.mirror cannot be removed",
                                 "keep "
-                                        + (wish instanceof DesiredWork
+                                        + (wish.spec() instanceof WorkSpec
                                                 ? "spec.mirror"
                                                 : "mirror: true")
                                         + " until the stream is promoted; a local "
@@ -121,12 +117,11 @@ public final class MirrorRules {
     /** The losses that the field adds to a change or a replacement. */
     static List<String> losses(SchemaObject now, Target target) {
         if (now instanceof SchemaObject.ScheduleInfo schedule
-                && target.follows()
+                && target.spec().follows()
                 && !schedule.spec().mirror()) {
             return List.of("the schedule stops until its stream is promoted");
         }
-        MirrorSpec origin =
-                target instanceof Target.StreamTarget next ? next.spec().mirror() : null;
+        MirrorSpec origin = target instanceof Target(_, StreamSpec next) ? next.mirror() : null;
         if (origin == null || !(now instanceof StreamInfo stream)) {
             return List.of();
         }

@@ -5,6 +5,7 @@ import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.state.AccessLimits;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.Reserve;
@@ -54,7 +55,7 @@ record NamespaceShares(
                         "bytes of workers' documents in each node's heap",
                         WorkLimits.DELETE),
                 change -> WorkLimits.growth(state, change),
-                () -> sums(state.work(), work -> WorkLimits.bytes(SpecFields.target(work))));
+                () -> sums(state.work(), work -> WorkLimits.bytes(Target.of(work))));
     }
 
     private void check(
@@ -103,7 +104,7 @@ record NamespaceShares(
 
     /** A restore brings the namespaces in another order than the one in which they grew. */
     private static boolean needsAdministrator(PlannedChange change) {
-        return change.target() instanceof Target.NamespaceTarget
+        return change.spec() instanceof NamespaceSpec
                 || (change.action() == AppliedChange.ChangeAction.CREATE
                         && PartitionQuotas.restores(change));
     }

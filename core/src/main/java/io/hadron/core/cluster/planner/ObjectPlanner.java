@@ -4,15 +4,6 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
-import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.Placement;
@@ -20,15 +11,21 @@ import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Owned;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
@@ -40,6 +37,7 @@ import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Skips;
+import io.hadron.core.model.Spec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.WorkDefaults;
@@ -48,7 +46,6 @@ import io.hadron.core.model.WorkerLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -79,35 +76,25 @@ final class ObjectPlanner {
         }
         MirrorRules.removal(wish, now).ifPresent(problems::add);
         Target target =
-                switch (wish) {
-                    case DesiredNamespace namespace -> namespaceTarget(namespace);
-                    case DesiredStream stream -> streamTarget(stream, (StreamInfo) now);
-                    case DesiredGroup group -> groupTarget(group);
-                    case DesiredPipeline pipeline -> pipelineTarget(pipeline);
-                    case DesiredWork work -> workTarget(work, (WorkInfo) now);
-                    case DesiredLink link -> new Target.LinkTarget(link.labels(), link.spec());
-                    case DesiredSchedule schedule -> {
-                        requireLevel(wish, "kind", "a schedule", FeatureLevel.WORKFLOWS);
-                        yield new Target.ScheduleTarget(schedule.labels(), schedule.spec());
-                    }
-                    case DesiredRole role -> {
-                        requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
-                        role.spec()
-                                .rightForWorkers()
-                                .ifPresent(verb ->
-                                        requireLevel(
-                                                wish,
-                                                "spec.allow",
-                                                "the right " + verb.text(),
-                                                FeatureLevel.WORKERS));
-                        yield new Target.RoleTarget(role.labels(), role.spec());
-                    }
-                    case DesiredIssuer issuer -> {
-                        requireLevel(wish, "kind", "an issuer", FeatureLevel.ACCESS);
-                        yield new Target.IssuerTarget(issuer.labels(), issuer.spec());
-                    }
+                switch (wish.spec()) {
+                    case StreamSpec stream -> streamTarget(wish, stream, (StreamInfo) now);
+                    case WorkSpec work -> workTarget(wish, work, (WorkInfo) now);
+                    case Spec complete -> new Target(wish.labels(), complete);
                 };
+        check(wish);
         return now == null ? create(wish, target) : change(wish, now, target);
+    }
+
+    private void check(DesiredObject wish) {
+        switch (wish.spec()) {
+            case StreamSpec _, WorkSpec _, LinkSpec _ -> {}
+            case NamespaceSpec namespace -> checkNamespace(wish, namespace);
+            case GroupSpec group -> checkGroup(wish, group);
+            case PipelineSpec pipeline -> checkPipeline(wish, pipeline);
+            case RoleSpec role -> checkRole(wish, role);
+            case ScheduleSpec _ -> requireLevel(wish, "kind", "a schedule", FeatureLevel.WORKFLOWS);
+            case IssuerSpec _ -> requireLevel(wish, "kind", "an issuer", FeatureLevel.ACCESS);
+        }
     }
 
     Optional<PlannedChange> planDelete(ObjectRef ref) {
@@ -143,7 +130,7 @@ final class ObjectPlanner {
                 new PlannedChange(
                         ref,
                         ChangeAction.DELETE,
-                        SpecFields.difference(SpecFields.of(now), Map.of()),
+                        Target.difference(Target.of(now), null),
                         lossOfDeletion(now),
                         Origin.NONE,
                         null);
@@ -152,16 +139,16 @@ final class ObjectPlanner {
     }
 
     private PlannedChange create(DesiredObject wish, Target target) {
-        List<FieldChange> fields = SpecFields.difference(Map.of(), SpecFields.of(target));
+        List<FieldChange> fields = Target.difference(null, target);
         return new PlannedChange(
                 wish.ref(), ChangeAction.CREATE, fields, List.of(), wish.origin(), target);
     }
 
     private PlannedChange change(DesiredObject wish, SchemaObject now, Target target) {
-        List<FieldChange> fields = SpecFields.difference(SpecFields.of(now), SpecFields.of(target));
+        List<FieldChange> fields = Target.difference(Target.of(now), target);
         boolean replace =
-                needsReplacing(now, target)
-                        || (target.follows() && !SpecFields.target(now).follows());
+                needsReplacing(now.spec(), target.spec())
+                        || (target.spec().follows() && !now.spec().follows());
         ChangeAction action =
                 fields.isEmpty()
                         ? ChangeAction.NONE
@@ -177,25 +164,16 @@ final class ObjectPlanner {
         return change;
     }
 
-    private static boolean needsReplacing(SchemaObject now, Target target) {
-        return switch (target) {
-            case Target.NamespaceTarget _,
-                    Target.RoleTarget _,
-                    Target.IssuerTarget _,
-                    Target.LinkTarget _ ->
-                    false;
-            case Target.WorkTarget wanted ->
-                    WorkChanges.startsAfresh(((WorkInfo) now).spec(), wanted.spec());
-            case Target.StreamTarget wanted ->
-                    idKind(((StreamInfo) now).spec()) != idKind(wanted.spec())
-                            || MirrorRules.replaces(
-                                    ((StreamInfo) now).spec().mirror(), wanted.spec().mirror());
-            case Target.GroupTarget wanted ->
-                    !((GroupInfo) now).spec().stream().equals(wanted.spec().stream());
-            case Target.ScheduleTarget wanted ->
-                    !((ScheduleInfo) now).spec().stream().equals(wanted.spec().stream());
-            case Target.PipelineTarget wanted ->
-                    !((PipelineInfo) now).spec().input().equals(wanted.spec().input());
+    private static boolean needsReplacing(Spec now, Spec next) {
+        return switch (next) {
+            case NamespaceSpec _, RoleSpec _, IssuerSpec _, LinkSpec _ -> false;
+            case WorkSpec work -> WorkChanges.startsAfresh((WorkSpec) now, work);
+            case StreamSpec stream ->
+                    idKind((StreamSpec) now) != idKind(stream)
+                            || MirrorRules.replaces(((StreamSpec) now).mirror(), stream.mirror());
+            case GroupSpec group -> !((GroupSpec) now).stream().equals(group.stream());
+            case ScheduleSpec schedule -> !((ScheduleSpec) now).stream().equals(schedule.stream());
+            case PipelineSpec pipeline -> !((PipelineSpec) now).input().equals(pipeline.input());
         };
     }
 
@@ -217,29 +195,36 @@ final class ObjectPlanner {
         }
     }
 
-    private Target namespaceTarget(DesiredNamespace wish) {
-        if (wish.maxPartitions() != null) {
+    private void checkNamespace(DesiredObject wish, NamespaceSpec spec) {
+        if (spec.maxPartitions() != null) {
             requireLevel(wish, "spec.quota.partitions", "a quota", FeatureLevel.ACCESS);
         }
-        if (wish.maxDisk() != null) {
+        if (spec.maxDisk() != null) {
             requireLevel(wish, "spec.quota.disk", "a disk quota", FeatureLevel.TEAMS);
         }
-        return new Target.NamespaceTarget(wish.labels(), wish.maxPartitions(), wish.maxDisk());
     }
 
-    private Target streamTarget(DesiredStream wish, @Nullable StreamInfo existing) {
+    private void checkRole(DesiredObject wish, RoleSpec spec) {
+        requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
+        spec.rightForWorkers()
+                .map(verb -> "the right " + verb.text())
+                .ifPresent(right -> requireLevel(wish, "spec.allow", right, FeatureLevel.WORKERS));
+    }
+
+    private Target streamTarget(
+            DesiredObject wish, StreamSpec given, @Nullable StreamInfo existing) {
         // A stream of another type or origin is replaced, and inherits nothing.
         StreamInfo now =
                 existing != null
-                                && existing.spec().type() == wish.wish().type()
-                                && !MirrorRules.replaces(
-                                        existing.spec().mirror(), wish.wish().mirror())
+                                && existing.spec().type() == given.type()
+                                && !MirrorRules.replaces(existing.spec().mirror(), given.mirror())
                         ? existing
                         : null;
         int nodes = Placement.usable(state);
         StreamSpec spec =
-                wish.wish()
-                        .resolve(
+                wish.omitted()
+                        .fill(
+                                given,
                                 now == null ? 1 : now.spec().partitions(),
                                 now == null
                                         ? Placement.defaultReplicas(state)
@@ -256,10 +241,10 @@ final class ObjectPlanner {
         if (now != null) {
             checkStreamChange(wish, now.spec(), spec);
         }
-        return new Target.StreamTarget(wish.labels(), spec);
+        return new Target(wish.labels(), spec);
     }
 
-    private void checkStreamChange(DesiredStream wish, StreamSpec now, StreamSpec next) {
+    private void checkStreamChange(DesiredObject wish, StreamSpec now, StreamSpec next) {
         if (next.partitions() < now.partitions()) {
             problem(
                     ProblemCode.PARTITIONS_ONLY_GROW,
@@ -278,7 +263,7 @@ final class ObjectPlanner {
      * since its nodes may have been removed.
      */
     private void checkNodes(
-            DesiredStream wish, @Nullable StreamSpec now, StreamSpec next, int nodes) {
+            DesiredObject wish, @Nullable StreamSpec now, StreamSpec next, int nodes) {
         boolean more = now == null || next.replicas() > now.replicas();
         boolean placed = now == null || next.partitions() > now.partitions();
         int up = Placement.usableNow(state);
@@ -310,8 +295,7 @@ final class ObjectPlanner {
         }
     }
 
-    private Target groupTarget(DesiredGroup wish) {
-        GroupSpec spec = wish.spec();
+    private void checkGroup(DesiredObject wish, GroupSpec spec) {
         if (spec.ordering() != Ordering.NONE) {
             requireLevel(wish, "spec.ordering", "ordering: key", FeatureLevel.IDS_KEYS_DELAYS);
         }
@@ -322,19 +306,18 @@ final class ObjectPlanner {
                     "openTransactions: wait",
                     FeatureLevel.TRANSACTIONS);
         }
-        return new Target.GroupTarget(wish.labels(), spec);
     }
 
-    private Target workTarget(DesiredWork wish, @Nullable WorkInfo now) {
+    private Target workTarget(DesiredObject wish, WorkSpec given, @Nullable WorkInfo now) {
         requireLevel(wish, "kind", "this kind", FeatureLevel.WORKERS);
-        if (WorkerLevel.isNeeded(wish.spec())) {
+        if (WorkerLevel.isNeeded(given)) {
             requireLevel(wish, "spec", "a setting of this document", FeatureLevel.TEAMS);
         }
         WorkSpec spec =
                 WorkDefaults.resolve(
                         state.featureLevel(),
                         now == null ? null : now.spec(),
-                        WorkChanges.resolve(plugins, wish, now));
+                        WorkChanges.resolve(plugins, wish.ref(), given, now));
         if (now != null
                 && spec.kind() == Kind.JOB
                 && now.spec().restore() == null
@@ -346,10 +329,10 @@ final class ObjectPlanner {
                     "choose another name, or first: hadron delete "
                             + wish.ref()
                             + " --allow-data-loss");
-            return SpecFields.target(now);
+            return Target.of(now);
         }
         for (String order : List.of("reset", Skips.FIELD)) {
-            if (now != null && WorkChanges.isOutdated(now, wish, order)) {
+            if (now != null && WorkChanges.isOutdated(now, wish.labels(), given, order)) {
                 problem(
                         ProblemCode.STALE_REVISION,
                         wish.origin().of("spec." + order),
@@ -359,35 +342,33 @@ final class ObjectPlanner {
                                 + ", or remove spec."
                                 + order
                                 + " from the file");
-                return SpecFields.target(now);
+                return Target.of(now);
             }
         }
-        return new Target.WorkTarget(wish.labels(), spec);
+        return new Target(wish.labels(), spec);
     }
 
-    private Target pipelineTarget(DesiredPipeline wish) {
+    private void checkPipeline(DesiredObject wish, PipelineSpec spec) {
         requireLevel(wish, "kind", "a pipeline", FeatureLevel.PIPELINES);
-        if (wish.spec().needsOutcomes()) {
-            String field = WorkflowRules.firstFieldOfOutcomes(wish.spec());
+        if (spec.needsOutcomes()) {
+            String field = WorkflowRules.firstFieldOfOutcomes(spec);
             requireLevel(wish, field, field, FeatureLevel.OUTCOMES);
-        } else if (wish.spec().isWorkflow()) {
-            String field = WorkflowRules.firstField(wish.spec());
+        } else if (spec.isWorkflow()) {
+            String field = WorkflowRules.firstField(spec);
             requireLevel(wish, field, "a workflow (" + field + ")", FeatureLevel.WORKFLOWS);
         }
-        problems.addAll(StageRules.problems(wish));
-        return new Target.PipelineTarget(wish.labels(), wish.spec(), wish.mirror());
+        problems.addAll(StageRules.problems(wish, spec));
     }
 
     private static List<String> lossOfChange(SchemaObject now, Target target) {
         List<String> losses = new ArrayList<>();
-        if (now instanceof StreamInfo stream && target instanceof Target.StreamTarget next) {
-            if (stream.spec().retention().losesDataWhenChangedTo(next.spec().retention())) {
+        if (now instanceof StreamInfo stream && target instanceof Target(_, StreamSpec next)) {
+            if (stream.spec().retention().losesDataWhenChangedTo(next.retention())) {
                 losses.add("records beyond the shorter retention are lost");
             }
-            losses.addAll(
-                    CompactionRules.losses(stream.spec().retention(), next.spec().retention()));
+            losses.addAll(CompactionRules.losses(stream.spec().retention(), next.retention()));
             Dedupe before = stream.spec().dedupe();
-            Dedupe after = next.spec().dedupe();
+            Dedupe after = next.dedupe();
             if (before != null
                     && after != null
                     && (after.horizon().compareTo(before.horizon()) < 0

@@ -56,12 +56,12 @@ public final class OwnedObjects {
             if (part.isStream()) {
                 owned.put(
                         ObjectRef.stream(owner.owned(part)),
-                        new Target.StreamTarget(Labels.NONE, stream(part, owner.spec(), replicas)));
+                        new Target(Labels.NONE, stream(part, owner.spec(), replicas)));
             }
             if (part.isGroup()) {
                 owned.put(
                         ObjectRef.group(owner.owned(part)),
-                        new Target.GroupTarget(Labels.NONE, group(part, owner)));
+                        new Target(Labels.NONE, group(part, owner)));
             }
         }
         return owned;

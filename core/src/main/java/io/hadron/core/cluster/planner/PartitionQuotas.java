@@ -5,11 +5,14 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +39,7 @@ final class PartitionQuotas {
         state.namespaces()
                 .forEach(namespace -> setQuota(namespace.name(), namespace.maxPartitions()));
         for (PlannedChange change : changes) {
-            if (change.target() instanceof Target.NamespaceTarget wanted) {
+            if (change.spec() instanceof NamespaceSpec wanted) {
                 setQuota(change.ref().namespaceName(), wanted.maxPartitions());
                 stated.add(change.ref().namespaceName());
             } else if (change.ref().kind().inNamespace()) {
@@ -90,10 +93,9 @@ final class PartitionQuotas {
     }
 
     static boolean restores(PlannedChange change) {
-        return (change.target() instanceof Target.StreamTarget stream
-                        && stream.spec().mirror() instanceof MirrorSpec.Restored)
-                || (change.target() instanceof Target.WorkTarget work
-                        && work.spec().restore() != null);
+        return (change.spec() instanceof StreamSpec stream
+                        && stream.mirror() instanceof MirrorSpec.Restored)
+                || (change.spec() instanceof WorkSpec work && work.restore() != null);
     }
 
     /** Describes how a namespace exceeds its quota after the changes; null if it does not. */
@@ -119,9 +121,7 @@ final class PartitionQuotas {
     /** The partitions that a change adds; negative if it removes some. */
     static long added(MetadataView state, PlannedChange change) {
         if (change.ref().kind().isWork()) {
-            return (change.target() instanceof Target.WorkTarget next
-                            ? OwnedObjects.partitions(next.spec())
-                            : 0)
+            return (change.spec() instanceof WorkSpec next ? OwnedObjects.partitions(next) : 0)
                     - (state.object(change.ref()) instanceof WorkInfo now
                             ? OwnedObjects.partitions(now.spec())
                             : 0);
@@ -132,7 +132,7 @@ final class PartitionQuotas {
         }
         StreamInfo now = state.stream(change.ref().qualified());
         long before = now == null ? 0 : now.spec().partitions();
-        long after = change.target() instanceof Target.StreamTarget t ? t.spec().partitions() : 0;
+        long after = change.spec() instanceof StreamSpec t ? t.partitions() : 0;
         return after - before;
     }
 

@@ -2,8 +2,6 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
@@ -26,7 +24,7 @@ import java.util.TreeSet;
  * of the controller's log must accept them again.
  */
 public final class PipelineHazards {
-    private final List<DesiredPipeline> documents = new ArrayList<>();
+    private final List<DesiredObject> documents = new ArrayList<>();
     private final List<PipelineInfo> untouched = new ArrayList<>();
     private final List<Warning> warnings = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
@@ -40,11 +38,10 @@ public final class PipelineHazards {
     public static PipelineHazards of(List<DesiredObject> documents) {
         PipelineHazards hazards = new PipelineHazards(MetadataState.genesis());
         for (DesiredObject document : documents) {
-            if (document instanceof DesiredPipeline pipeline) {
-                hazards.documents.add(pipeline);
-            } else if (document instanceof DesiredStream stream) {
-                hazards.compacted.planned(
-                        stream.ref(), stream.wish().resolve(1, 1), stream.origin());
+            if (document.spec() instanceof PipelineSpec) {
+                hazards.documents.add(document);
+            } else if (document.spec() instanceof StreamSpec stream) {
+                hazards.compacted.planned(document.ref(), stream, document.origin());
             }
         }
         hazards.check();
@@ -56,14 +53,11 @@ public final class PipelineHazards {
         Set<ObjectRef> planned = new TreeSet<>();
         for (PlannedChange change : plan.changes()) {
             planned.add(change.ref());
-            if (change.target()
-                    instanceof
-                    Target.PipelineTarget(var labels, PipelineSpec spec, boolean mirror)) {
+            if (change.target() instanceof Target(var labels, PipelineSpec spec)) {
                 hazards.documents.add(
-                        new DesiredPipeline(
-                                change.ref().qualified(), labels, spec, mirror, change.origin()));
-            } else if (change.target() instanceof Target.StreamTarget stream) {
-                hazards.compacted.planned(change.ref(), stream.spec(), change.origin());
+                        new DesiredObject(change.ref().qualified(), labels, spec, change.origin()));
+            } else if (change.spec() instanceof StreamSpec stream) {
+                hazards.compacted.planned(change.ref(), stream, change.origin());
             }
         }
         state.pipelines().stream()
@@ -86,20 +80,22 @@ public final class PipelineHazards {
         untouched.forEach(compacted::checkUntouched);
         Map<QualifiedName, ObjectRef> keyed = new TreeMap<>();
         Map<QualifiedName, ObjectRef> writers = new TreeMap<>();
-        documents.forEach(pipeline -> noteKeyed(keyed, pipeline.ref(), pipeline.spec()));
+        documents.forEach(
+                pipeline -> noteKeyed(keyed, pipeline.ref(), (PipelineSpec) pipeline.spec()));
         for (PipelineInfo pipeline : untouched) {
             noteKeyed(keyed, pipeline.ref(), pipeline.spec());
             pipeline.spec().stages().stream()
                     .flatMap(stage -> stage.streams().stream())
                     .forEach(stream -> writers.putIfAbsent(stream, pipeline.ref()));
         }
-        for (DesiredPipeline pipeline : documents) {
-            compacted.check(pipeline);
-            if (StageRules.problems(pipeline).isEmpty()) {
-                warnings.addAll(CompensationWarnings.of(pipeline));
-                checkOutputs(pipeline, keyed);
-                checkInput(pipeline, writers);
-                checkRetention(pipeline);
+        for (DesiredObject pipeline : documents) {
+            PipelineSpec spec = (PipelineSpec) pipeline.spec();
+            compacted.check(pipeline, spec);
+            if (StageRules.problems(pipeline, spec).isEmpty()) {
+                warnings.addAll(CompensationWarnings.of(pipeline, spec));
+                checkOutputs(pipeline, spec, keyed);
+                checkInput(pipeline, spec, writers);
+                checkRetention(pipeline, spec);
             }
         }
     }
@@ -111,8 +107,9 @@ public final class PipelineHazards {
         }
     }
 
-    private void checkOutputs(DesiredPipeline pipeline, Map<QualifiedName, ObjectRef> keyed) {
-        List<StageSpec> stages = pipeline.spec().stages();
+    private void checkOutputs(
+            DesiredObject pipeline, PipelineSpec spec, Map<QualifiedName, ObjectRef> keyed) {
+        List<StageSpec> stages = spec.stages();
         for (int i = 0; i < stages.size(); i++) {
             for (StageSpec.Output output : stages.get(i).outputs()) {
                 ObjectRef reader = output.stream() == null ? null : keyed.get(output.stream());
@@ -127,9 +124,10 @@ public final class PipelineHazards {
         }
     }
 
-    private void checkInput(DesiredPipeline pipeline, Map<QualifiedName, ObjectRef> writers) {
-        ObjectRef writer = writers.get(pipeline.name().sibling(pipeline.spec().input()));
-        if (writer != null && pipeline.spec().findsByKey()) {
+    private void checkInput(
+            DesiredObject pipeline, PipelineSpec spec, Map<QualifiedName, ObjectRef> writers) {
+        ObjectRef writer = writers.get(pipeline.name().sibling(spec.input()));
+        if (writer != null && spec.findsByKey()) {
             warnOfKey(
                     pipeline,
                     "spec.input",
@@ -137,9 +135,9 @@ public final class PipelineHazards {
         }
     }
 
-    private void checkRetention(DesiredPipeline pipeline) {
-        Duration early = pipeline.spec().events().earlyEvents();
-        StreamSpec input = compacted.after(pipeline.name().sibling(pipeline.spec().input()));
+    private void checkRetention(DesiredObject pipeline, PipelineSpec spec) {
+        Duration early = spec.events().earlyEvents();
+        StreamSpec input = compacted.after(pipeline.name().sibling(spec.input()));
         Duration kept = input == null ? null : input.retention().time();
         if (early != null && kept != null && kept.compareTo(early) < 0) {
             warnings.add(
@@ -151,7 +149,7 @@ public final class PipelineHazards {
         }
     }
 
-    private void warnOfKey(DesiredPipeline pipeline, String path, String fact) {
+    private void warnOfKey(DesiredObject pipeline, String path, String fact) {
         warnings.add(
                 new Warning(
                         pipeline.ref(),

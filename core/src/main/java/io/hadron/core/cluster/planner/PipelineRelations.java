@@ -1,14 +1,15 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
-import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SpecReference;
 import io.hadron.core.model.StageSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,47 +19,27 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Checks the references between pipelines and streams, in the state after the change set. */
 final class PipelineRelations {
     static final int MAX_PIPELINES_PER_STREAM = 100;
 
-    private final MetadataView state;
-    private final Map<ObjectRef, PlannedChange> planned;
-    private final Predicate<ObjectRef> exists;
+    private final PlannedState after;
     private final List<Problem> problems;
-    private final Map<ObjectRef, PipelineSpec> pipelines = new TreeMap<>();
+    private final Map<ObjectRef, PipelineSpec> pipelines;
 
-    /**
-     * @param exists whether an object exists after the change set
-     */
-    PipelineRelations(
-            MetadataView state,
-            Map<ObjectRef, PlannedChange> planned,
-            Predicate<ObjectRef> exists,
-            List<Problem> problems) {
-        this.state = state;
-        this.planned = planned;
-        this.exists = exists;
-        this.problems = problems;
-        state.pipelines().forEach(pipeline -> pipelines.put(pipeline.ref(), pipeline.spec()));
-        for (PlannedChange change : planned.values()) {
-            if (change.target() instanceof Target.PipelineTarget wanted) {
-                pipelines.put(change.ref(), wanted.spec());
-            } else {
-                pipelines.remove(change.ref());
-            }
-        }
+    PipelineRelations(PlannedState after) {
+        this.after = after;
+        this.problems = after.problems();
+        this.pipelines = after.specs(PipelineSpec.class, after.before().pipelines());
     }
 
     void check() {
         Map<QualifiedName, Integer> readers = new TreeMap<>();
         pipelines.forEach((ref, spec) -> {
-            PlannedChange change = planned.get(ref);
+            PlannedChange change = after.change(ref);
             if (change != null) {
-                checkStreams(change, spec);
+                checkStreams(change);
             }
             SortedSet<QualifiedName> used = spec.targets(ref.qualified());
             used.add(input(ref, spec));
@@ -74,7 +55,7 @@ final class PipelineRelations {
                                 "delete pipelines that are not needed"));
             }
         });
-        if (planned.keySet().stream().anyMatch(pipelines::containsKey)) {
+        if (pipelines.keySet().stream().anyMatch(after::touches)) {
             checkEndless();
         }
     }
@@ -123,73 +104,34 @@ final class PipelineRelations {
 
     /** A pipeline of the change set reports a deleted stream itself, as an unknown one. */
     private void checkKept(ObjectRef pipeline, QualifiedName stream) {
-        PlannedChange change = planned.get(ObjectRef.stream(stream));
-        PlannedChange own = planned.get(pipeline);
+        PlannedChange change = after.change(ObjectRef.stream(stream));
+        PlannedChange own = after.change(pipeline);
         if (change == null || (own != null && isNewFollower(own))) {
             return;
         }
         boolean deleted = change.action() == ChangeAction.DELETE;
-        if (deleted ? !planned.containsKey(pipeline) : change.action() == ChangeAction.REPLACE) {
-            problems.add(
-                    new Problem(
-                            ProblemCode.IN_USE,
-                            change.place(),
-                            change.ref()
-                                    + " cannot be "
-                                    + (deleted ? "deleted: " : "replaced: ")
-                                    + pipeline
-                                    + " needs it",
-                            "delete or change the pipeline first"));
+        if (deleted ? !after.touches(pipeline) : change.action() == ChangeAction.REPLACE) {
+            after.refuseRemoval(
+                    change.ref(),
+                    change.place(),
+                    pipeline + " needs it",
+                    "delete or change the pipeline first");
         }
     }
 
     private static boolean isNewFollower(PlannedChange change) {
         Target target = change.target();
         return change.followsAnew()
-                || (change.action() == ChangeAction.CREATE && target != null && target.follows());
+                || (change.action() == ChangeAction.CREATE
+                        && target != null
+                        && target.spec().follows());
     }
 
-    private void checkStreams(PlannedChange change, PipelineSpec spec) {
-        boolean _ = requireStream(change, "spec.input", input(change.ref(), spec));
-        ObjectName deadLetter = spec.deadLetter();
-        if (deadLetter != null) {
-            checkTarget(change, "spec.deadLetter", change.ref().qualified().sibling(deadLetter));
-        }
-        for (int i = 0; i < spec.stages().size(); i++) {
-            List<StageSpec.Output> outputs = spec.stages().get(i).outputs();
-            for (int j = 0; j < outputs.size(); j++) {
-                QualifiedName stream = outputs.get(j).stream();
-                if (stream != null) {
-                    checkTarget(change, StageRules.path(i) + ".outputs[" + j + "]", stream);
-                }
+    private void checkStreams(PlannedChange change) {
+        for (SpecReference stream : change.references()) {
+            if (after.checkExists(change.ref(), stream)) {
+                after.checkWritable(change.ref(), stream, "pipelines cannot write to");
             }
-        }
-    }
-
-    private boolean requireStream(PlannedChange change, String path, QualifiedName stream) {
-        boolean found = exists.test(ObjectRef.stream(stream));
-        if (!found) {
-            problems.add(
-                    new Problem(
-                            ProblemCode.UNKNOWN_STREAM,
-                            change.origin().of(path),
-                            change.ref() + ": the stream " + stream + " does not exist",
-                            "create the stream in the same change set, or correct the name"));
-        }
-        return found;
-    }
-
-    private void checkTarget(PlannedChange change, String path, QualifiedName stream) {
-        if (requireStream(change, path, stream) && Relations.isOutTable(state, planned, stream)) {
-            problems.add(
-                    new Problem(
-                            ProblemCode.INVALID_VALUE,
-                            change.origin().of(path),
-                            change.ref()
-                                    + ": "
-                                    + stream
-                                    + " is an OutTable stream, which pipelines cannot write to",
-                            "name a stream of type Standard"));
         }
     }
 
@@ -216,29 +158,24 @@ final class PipelineRelations {
         for (List<ObjectRef> ring : Rings.in(feeds)) {
             Place place =
                     ring.stream()
-                            .map(planned::get)
+                            .map(after::change)
                             .filter(Objects::nonNull)
                             .findFirst()
                             .map(change -> change.origin().of("spec.input"))
                             .orElse(Place.NONE);
-            String way =
-                    ring.stream()
-                            .map(ref ->
-                                    input(ref, Objects.requireNonNull(pipelines.get(ref)))
-                                            + " -> "
-                                            + ref)
-                            .limit(ring.size() - 1L)
-                            .collect(Collectors.joining(" -> "));
+            NamingText text = NamingText.of("every event would start instances without end: ");
+            for (int i = 0; i < ring.size(); i++) {
+                ObjectRef ref = ring.get(i);
+                QualifiedName input = input(ref, Objects.requireNonNull(pipelines.get(ref)));
+                text =
+                        text.naming(Kind.STREAM, "", input.toString())
+                                .then(i < ring.size() - 1 ? " -> " + ref + " -> " : "");
+            }
             problems.add(
                     new Problem(
                             ProblemCode.ENDLESS_PIPELINE,
                             place,
-                            "every event would start instances without end: "
-                                    + way
-                                    + " -> "
-                                    + input(
-                                            ring.getFirst(),
-                                            Objects.requireNonNull(pipelines.get(ring.getFirst()))),
+                            text,
                             "name triggers, or write the outputs to another stream"));
         }
     }

@@ -4,6 +4,8 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Place;
+import io.hadron.core.model.Spec;
+import io.hadron.core.model.SpecReference;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,20 @@ public record PlannedChange(
 
     /** Returns true if a following object replaces one. Its stream may be replaced with it. */
     public boolean followsAnew() {
-        return action == ChangeAction.REPLACE && target != null && target.follows();
+        return action == ChangeAction.REPLACE && target != null && target.spec().follows();
+    }
+
+    /** Null for a delete. */
+    public @Nullable Spec spec() {
+        return target == null ? null : target.spec();
+    }
+
+    /** Returns true if the present object goes away. */
+    boolean removes() {
+        return action == ChangeAction.DELETE || action == ChangeAction.REPLACE;
+    }
+
+    List<SpecReference> references() {
+        return target == null ? List.of() : target.spec().references(ref);
     }
 }

@@ -12,13 +12,15 @@ import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SpecReference;
+import io.hadron.core.model.WorkSpec;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ final class Relations {
     private final MetadataView state;
     private final List<Problem> problems;
     private final SortedMap<ObjectRef, PlannedChange> planned = new TreeMap<>();
-    private final SortedSet<ObjectRef> assumed;
+    private final PlannedState after;
     private @Nullable SortedMap<NamespaceName, ObjectRef> leftInNamespace;
     private @Nullable SortedMap<ObjectRef, ObjectRef> streamUsers;
 
@@ -46,9 +48,9 @@ final class Relations {
             Collection<ObjectRef> assumed,
             List<Problem> problems) {
         this.state = state;
-        this.assumed = new TreeSet<>(assumed);
         this.problems = problems;
         changes.forEach(change -> planned.put(change.ref(), change));
+        this.after = new PlannedState(state, planned, new TreeSet<>(assumed), problems);
     }
 
     void check() {
@@ -59,11 +61,11 @@ final class Relations {
                 checkKept(change);
             }
         }
-        new PipelineRelations(state, planned, this::exists, problems).check();
-        new AccessRelations(state, planned, this::exists, problems).check();
-        new WorkRelations(state, planned, this::exists, problems).check();
-        new MirrorRelations(state, planned, this::exists, problems).check();
-        new ScheduleRelations(state, planned, this::exists, problems).check();
+        new PipelineRelations(after).check();
+        new AccessRelations(after).check();
+        new WorkRelations(after).check();
+        new MirrorRelations(after).check();
+        new ScheduleRelations(after).check();
         new CompactedLetters(state, planned, problems).check();
         new WorkLimits(state, problems).check(planned.values());
         problems.addAll(new PartitionQuotas(state, planned.values()).problems());
@@ -72,47 +74,25 @@ final class Relations {
 
     private void checkKept(PlannedChange change) {
         NamespaceName namespace = change.ref().namespaceName();
-        if (!exists(ObjectRef.namespace(namespace))) {
-            problem(
-                    ProblemCode.UNKNOWN_NAMESPACE,
-                    change.place(),
-                    change.ref() + ": the namespace " + namespace + " does not exist",
-                    "add a document: {kind: Namespace, metadata: {name: " + namespace + "}}");
+        if (!after.exists(ObjectRef.namespace(namespace))) {
+            problems.add(
+                    new Problem(
+                            ProblemCode.UNKNOWN_NAMESPACE,
+                            change.place(),
+                            change.ref() + ": the namespace " + namespace + " does not exist",
+                            "add a document: {kind: Namespace, metadata: {name: "
+                                    + namespace
+                                    + "}}"));
         }
-        if (change.target() instanceof Target.GroupTarget(var labels, GroupSpec spec)) {
-            checkStream(change, spec.stream(), "stream");
-            ObjectName deadLetter = spec.deadLetter();
-            if (deadLetter != null) {
-                checkStream(change, deadLetter, "deadLetter");
-                checkTakesLetters(change, deadLetter);
+        if (change.spec() instanceof GroupSpec) {
+            for (SpecReference stream : change.references()) {
+                var _ = after.checkExists(change.ref(), stream);
+                // Two dead letters may have the same id, or none.
+                after.checkWritable(change.ref(), stream, "cannot take dead letters");
             }
         } else if (change.action() == ChangeAction.REPLACE && change.ref().kind() == Kind.STREAM) {
             checkReplacedStreamUnused(change);
         }
-    }
-
-    /** Two dead letters may have the same id, or none. */
-    private void checkTakesLetters(PlannedChange group, ObjectName name) {
-        QualifiedName stream = group.ref().qualified().sibling(name);
-        if (isOutTable(state, planned, stream)) {
-            problem(
-                    ProblemCode.INVALID_VALUE,
-                    group.origin().of("spec.deadLetter"),
-                    group.ref()
-                            + ": "
-                            + stream
-                            + " is an OutTable stream, which cannot take dead letters",
-                    "name a stream of type Standard");
-        }
-    }
-
-    static boolean isOutTable(
-            MetadataView state, Map<ObjectRef, PlannedChange> planned, QualifiedName stream) {
-        PlannedChange change = planned.get(ObjectRef.stream(stream));
-        StreamInfo now = state.stream(stream);
-        return (change != null && change.target() instanceof Target.StreamTarget wanted)
-                ? wanted.spec().dedupe() != null
-                : now != null && now.spec().dedupe() != null;
     }
 
     private void checkReplacedStreamUnused(PlannedChange stream) {
@@ -122,14 +102,11 @@ final class Relations {
                     group.name().namespace().equals(stream.ref().namespaceName())
                             && (name.equals(group.spec().stream())
                                     || name.equals(group.spec().deadLetter()));
-            if (uses && exists(group.ref()) && !followsAnew(group)) {
-                problem(
-                        ProblemCode.IN_USE,
+            if (uses && after.exists(group.ref()) && !followsAnew(group)) {
+                after.refuseRemoval(
+                        stream.ref(),
                         stream.place(),
-                        stream.ref()
-                                + " cannot be replaced: "
-                                + Owned.ownerOrSelf(group.ref())
-                                + " needs it",
+                        Owned.ownerOrSelf(group.ref()) + " needs it",
                         "delete the "
                                 + (group.name().name().isOwned() ? "connector" : "group")
                                 + " first, or give the new stream another name");
@@ -143,33 +120,11 @@ final class Relations {
         return change != null && change.followsAnew();
     }
 
-    private void checkStream(PlannedChange group, ObjectName name, String field) {
-        QualifiedName stream = group.ref().qualified().sibling(name);
-        if (!exists(ObjectRef.stream(stream))) {
-            problem(
-                    ProblemCode.UNKNOWN_STREAM,
-                    group.origin().of("spec." + field),
-                    group.ref() + ": " + field + " names " + stream + ", which does not exist",
-                    "create the stream in the same change set, or correct the name");
-        }
-    }
-
     private void checkDeleted(ObjectRef ref) {
-        switch (ref.kind()) {
-            case NAMESPACE -> checkNamespaceEmpty(ref);
-            case STREAM -> checkStreamUnused(ref);
-            case GROUP,
-                    PIPELINE,
-                    USER,
-                    TOKEN,
-                    ROLE,
-                    ISSUER,
-                    CONNECTOR,
-                    JOB,
-                    ACCOUNT,
-                    PLUGIN,
-                    LINK,
-                    SCHEDULE -> {}
+        if (ref.kind() == Kind.NAMESPACE) {
+            checkNamespaceEmpty(ref);
+        } else if (ref.kind() == Kind.STREAM) {
+            checkStreamUnused(ref);
         }
     }
 
@@ -194,20 +149,15 @@ final class Relations {
     private SortedMap<NamespaceName, ObjectRef> leftIn() {
         if (leftInNamespace == null) {
             SortedMap<NamespaceName, ObjectRef> left = new TreeMap<>();
-            state.streams().forEach(stream -> noteLeft(left, stream.ref()));
-            state.groups().forEach(group -> noteLeft(left, group.ref()));
-            state.pipelines().forEach(pipeline -> noteLeft(left, pipeline.ref()));
-            state.schedules().forEach(schedule -> noteLeft(left, schedule.ref()));
-            state.work().forEach(work -> noteLeft(left, work.ref()));
+            state.objects().stream()
+                    .map(SchemaObject::ref)
+                    .filter(ref -> ref.kind().inNamespace() && !Owned.isOwned(ref.name()))
+                    .filter(after::exists)
+                    .sorted(Comparator.comparing(ref -> ref.kind().isWork()))
+                    .forEachOrdered(ref -> left.putIfAbsent(ref.namespaceName(), ref));
             leftInNamespace = left;
         }
         return leftInNamespace;
-    }
-
-    private void noteLeft(SortedMap<NamespaceName, ObjectRef> left, ObjectRef ref) {
-        if (exists(ref) && !Owned.isOwned(ref.name())) {
-            left.putIfAbsent(ref.namespaceName(), ref);
-        }
     }
 
     /** For each stream, one consumer group that needs it and is not in the change set. */
@@ -216,20 +166,14 @@ final class Relations {
             SortedMap<ObjectRef, ObjectRef> users = new TreeMap<>();
             for (GroupInfo group : state.groups()) {
                 if (!planned.containsKey(group.ref()) && !group.name().name().isOwned()) {
-                    noteUser(users, group, group.spec().stream());
-                    noteUser(users, group, group.spec().deadLetter());
+                    for (SpecReference stream : group.spec().references(group.ref())) {
+                        users.putIfAbsent(stream.target(), group.ref());
+                    }
                 }
             }
             streamUsers = users;
         }
         return streamUsers;
-    }
-
-    private static void noteUser(
-            SortedMap<ObjectRef, ObjectRef> users, GroupInfo group, @Nullable ObjectName stream) {
-        if (stream != null) {
-            users.putIfAbsent(ObjectRef.stream(group.name().sibling(stream)), group.ref());
-        }
     }
 
     private void checkTotals() {
@@ -239,14 +183,13 @@ final class Relations {
         for (PlannedChange change : planned.values()) {
             partitions += PartitionQuotas.added(state, change);
             namespaces += added(change, Kind.NAMESPACE);
-            String input =
-                    change.target() instanceof Target.WorkTarget work ? work.spec().input() : null;
+            String input = change.spec() instanceof WorkSpec work ? work.input() : null;
             if (input != null
                     && (change.action() == ChangeAction.CREATE
                             || change.action() == ChangeAction.REPLACE)) {
                 newGroups.merge(QualifiedName.of(change.ref().namespace(), input), 1, Integer::sum);
             }
-            if (change.target() instanceof Target.GroupTarget(var labels, GroupSpec spec)
+            if (change.spec() instanceof GroupSpec spec
                     && change.action() != ChangeAction.CHANGE
                     && change.action() != ChangeAction.NONE) {
                 newGroups.merge(change.ref().qualified().sibling(spec.stream()), 1, Integer::sum);
@@ -279,33 +222,16 @@ final class Relations {
     }
 
     private void checkLimit(String what, long count, long limit) {
-        if (count > limit) {
-            problem(
-                    ProblemCode.LIMIT_EXCEEDED,
-                    Place.NONE,
-                    "there would be " + count + " " + what + ", " + limit + " are allowed",
-                    "delete objects that are not needed, or use another cluster");
-        }
-    }
-
-    /** Whether the object exists after the change set. */
-    private boolean exists(ObjectRef ref) {
-        PlannedChange change = planned.get(ref);
-        if (change != null) {
-            return change.action() != ChangeAction.DELETE;
-        }
-        return state.object(ref) != null || assumed.contains(ref);
+        after.checkLimit(
+                Place.NONE,
+                count,
+                what,
+                limit,
+                "delete objects that are not needed, or use another cluster");
     }
 
     private void inUse(ObjectRef ref, String why) {
-        problem(
-                ProblemCode.IN_USE,
-                Place.NONE,
-                ref + " cannot be deleted: " + why,
-                "delete or change that object too, in the same change set");
-    }
-
-    private void problem(ProblemCode code, Place place, String message, String advice) {
-        problems.add(new Problem(code, place, message, advice));
+        after.refuseRemoval(
+                ref, Place.NONE, why, "delete or change that object too, in the same change set");
     }
 }

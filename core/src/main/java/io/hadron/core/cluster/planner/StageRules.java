@@ -1,7 +1,6 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -15,28 +14,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that the stages of one pipeline fit together. The check needs no cluster. */
 public final class StageRules {
-    private final DesiredPipeline pipeline;
+    private final DesiredObject pipeline;
+    private final PipelineSpec spec;
     private final List<StageSpec> stages;
     private final List<Problem> problems = new ArrayList<>();
 
-    private StageRules(DesiredPipeline pipeline) {
+    private StageRules(DesiredObject pipeline, PipelineSpec spec) {
         this.pipeline = pipeline;
-        this.stages = pipeline.spec().stages();
+        this.spec = spec;
+        this.stages = spec.stages();
     }
 
     /** Returns the problems of the stages of all pipelines among the documents. */
     public static List<Problem> problems(List<DesiredObject> documents) {
         List<Problem> all = new ArrayList<>();
         for (DesiredObject document : documents) {
-            if (document instanceof DesiredPipeline pipeline) {
-                all.addAll(problems(pipeline));
+            if (document.spec() instanceof PipelineSpec spec) {
+                all.addAll(problems(document, spec));
             }
         }
         return all;
     }
 
-    static List<Problem> problems(DesiredPipeline pipeline) {
-        StageRules rules = new StageRules(pipeline);
+    static List<Problem> problems(DesiredObject pipeline, PipelineSpec spec) {
+        StageRules rules = new StageRules(pipeline, spec);
         rules.check();
         return rules.problems;
     }
@@ -54,10 +55,10 @@ public final class StageRules {
                 exceeds(
                         "spec.triggers",
                         "triggers",
-                        pipeline.spec().triggers().size(),
+                        spec.triggers().size(),
                         PipelineSpec.MAX_TRIGGERS);
         for (int i = 0; i < stages.size(); i++) {
-            if (pipeline.spec().stageIndex(stages.get(i).name()) != i) {
+            if (spec.stageIndex(stages.get(i).name()) != i) {
                 problem(
                         ProblemCode.DUPLICATE_STAGE,
                         path(i),
@@ -68,8 +69,8 @@ public final class StageRules {
             checkPredecessors(i);
         }
         checkRings();
-        if (pipeline.spec().isWorkflow()) {
-            WorkflowRules workflow = new WorkflowRules(pipeline.spec(), this);
+        if (spec.isWorkflow()) {
+            WorkflowRules workflow = new WorkflowRules(spec, this);
             workflow.checkFields();
             if (problems.isEmpty()) {
                 workflow.checkReach();
@@ -83,9 +84,9 @@ public final class StageRules {
         for (List<String> ring : Rings.in(waitsFor)) {
             problem(
                     ProblemCode.PIPELINE_CYCLE,
-                    edge(pipeline.spec().stageIndex(ring.getFirst()), ring.get(1)),
+                    edge(spec.stageIndex(ring.getFirst()), ring.get(1)),
                     "stages wait for each other: " + String.join(" -> ", ring),
-                    pipeline.spec().isWorkflow()
+                    spec.isWorkflow()
                             ? "remove one 'after', 'each', 'uses', 'onFailure' or dependency of the ring"
                             : "remove one 'after' or dependency of the ring");
         }
@@ -96,7 +97,7 @@ public final class StageRules {
      * predecessor.
      */
     private String edge(int index, String predecessor) {
-        if (!pipeline.spec().isWorkflow()) {
+        if (!spec.isWorkflow()) {
             return path(index);
         }
         StageSpec stage = stages.get(index);
@@ -192,7 +193,7 @@ public final class StageRules {
     }
 
     private @Nullable StageSpec find(StageSpec from, String name, String path) {
-        int index = pipeline.spec().stageIndex(name);
+        int index = spec.stageIndex(name);
         if (index < 0) {
             problem(
                     ProblemCode.UNKNOWN_STAGE,

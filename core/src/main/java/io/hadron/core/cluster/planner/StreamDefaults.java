@@ -2,10 +2,10 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.placement.Placement;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import java.util.List;
 
@@ -27,21 +27,20 @@ public record StreamDefaults(int partitions, int replicas) {
     public boolean concern(List<DesiredObject> documents) {
         return documents.stream()
                 .anyMatch(document ->
-                        document instanceof DesiredStream stream
-                                && (lacksPartitions(stream.wish())
-                                        || lacksReplicas(stream.wish())));
+                        document.spec() instanceof StreamSpec stream
+                                && (lacksPartitions(document, stream) || lacksReplicas(document)));
     }
 
     /** An OutTable stream has one partition, and a mirror has those of its source. */
-    private boolean lacksPartitions(StreamWish wish) {
+    private boolean lacksPartitions(DesiredObject document, StreamSpec wish) {
         return partitions != 1
-                && wish.partitions() == null
+                && document.omitted().partitions()
                 && wish.type() == StreamType.STANDARD
                 && wish.mirror() == null;
     }
 
-    private boolean lacksReplicas(StreamWish wish) {
-        return replicas != 0 && wish.replicas() == null;
+    private boolean lacksReplicas(DesiredObject document) {
+        return replicas != 0 && document.omitted().replicas();
     }
 
     /**
@@ -51,26 +50,25 @@ public record StreamDefaults(int partitions, int replicas) {
     public List<DesiredObject> fill(MetadataView view, List<DesiredObject> documents) {
         return documents.stream()
                 .map(document ->
-                        document instanceof DesiredStream stream && isNew(view, stream)
-                                ? filled(view, stream)
+                        document.spec() instanceof StreamSpec stream
+                                        && isNew(view, document.name(), stream)
+                                ? filled(view, document, stream)
                                 : document)
                 .toList();
     }
 
-    private static boolean isNew(MetadataView view, DesiredStream stream) {
-        var now = view.stream(stream.name());
-        return !stream.name().namespace().equals(NamespaceName.SYSTEM)
-                && !stream.name().name().isOwned()
+    private static boolean isNew(MetadataView view, QualifiedName name, StreamSpec wish) {
+        var now = view.stream(name);
+        return !name.namespace().equals(NamespaceName.SYSTEM)
+                && !name.name().isOwned()
                 && (now == null
-                        || now.spec().type() != stream.wish().type()
-                        || MirrorRules.replaces(now.spec().mirror(), stream.wish().mirror()));
+                        || now.spec().type() != wish.type()
+                        || MirrorRules.replaces(now.spec().mirror(), wish.mirror()));
     }
 
-    private DesiredStream filled(MetadataView view, DesiredStream stream) {
-        StreamWish wish = stream.wish();
-        StreamWish whole =
-                StreamWish.of(
-                        wish.resolve(lacksPartitions(wish) ? partitions : 1, replicasIn(view)));
-        return new DesiredStream(stream.name(), stream.labels(), whole, stream.origin());
+    private DesiredObject filled(MetadataView view, DesiredObject document, StreamSpec wish) {
+        int count = lacksPartitions(document, wish) ? partitions : 1;
+        StreamSpec whole = document.omitted().fill(wish, count, replicasIn(view));
+        return new DesiredObject(document.name(), document.labels(), whole, document.origin());
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
@@ -29,25 +30,24 @@ public final class SystemDocuments {
         if (!isSystem(document.ref())) {
             return null;
         }
-        if (document instanceof DesiredObject.DesiredStream stream
-                && SystemStreams.READABLE.contains(stream.name())) {
-            DesiredObject.StreamWish wish = stream.wish();
+        if (document.spec() instanceof StreamSpec wish
+                && SystemStreams.READABLE.contains(document.name())) {
             if (wish.mirror() != null) {
                 return fixed(document, "spec.mirror");
             }
             if (wish.type() != StreamType.STANDARD) {
                 return fixed(document, "spec.type");
             }
-            if (wish.partitions() != null && wish.partitions() != 1) {
+            if (wish.partitions() != 1) {
                 return fixed(document, "spec.partitions");
             }
             return wish.maxRecordSize().equals(StreamSpec.DEFAULT_MAX_RECORD_SIZE)
                     ? null
                     : fixed(document, "spec.maxRecordSize");
         }
-        if (document instanceof DesiredObject.DesiredGroup group
-                && SystemStreams.READABLE.contains(group.name().sibling(group.spec().stream()))) {
-            return group.spec().deadLetter() == null
+        if (document.spec() instanceof GroupSpec group
+                && SystemStreams.READABLE.contains(document.name().sibling(group.stream()))) {
+            return group.deadLetter() == null
                     ? null
                     : new Problem(
                             ProblemCode.INVALID_VALUE,
@@ -67,10 +67,11 @@ public final class SystemDocuments {
     public static List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
         List<Problem> problems = new ArrayList<>();
         for (DesiredObject document : documents) {
-            if (document instanceof DesiredObject.DesiredStream stream && isSystem(stream.ref())) {
-                SchemaObject.StreamInfo now = view.stream(stream.name());
-                Integer replicas = stream.wish().replicas();
-                if (now != null && replicas != null && replicas != now.spec().replicas()) {
+            if (document.spec() instanceof StreamSpec stream && isSystem(document.ref())) {
+                SchemaObject.StreamInfo now = view.stream(document.name());
+                if (now != null
+                        && !document.omitted().replicas()
+                        && stream.replicas() != now.spec().replicas()) {
                     problems.add(fixed(document, "spec.replicas"));
                 }
             }

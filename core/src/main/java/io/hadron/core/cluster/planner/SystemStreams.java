@@ -9,6 +9,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeMode;
@@ -108,9 +109,9 @@ public final class SystemStreams {
             StreamSpec now = stream.spec();
             int replicas = wanted.applyAsInt(now.replicas());
             if (replicas != now.replicas() && changed.size() < ChangeSet.MAX_OBJECTS) {
-                var wish = DesiredObject.StreamWish.of(now.withReplicas(replicas));
+                var wish = now.withReplicas(replicas);
                 changed.add(
-                        new DesiredObject.DesiredStream(
+                        new DesiredObject(
                                 stream.name(), stream.meta().labels(), wish, Origin.NONE));
             }
         }
@@ -142,19 +143,23 @@ public final class SystemStreams {
     static DesiredObject stream(
             QualifiedName name, int partitions, int replicas, Retention retention) {
         var wish =
-                new DesiredObject.StreamWish(
+                new StreamSpec(
                         StreamType.STANDARD,
                         partitions,
                         replicas,
                         retention,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
-        return new DesiredObject.DesiredStream(name, Labels.NONE, wish, Origin.NONE);
+        return new DesiredObject(name, Labels.NONE, wish, Origin.NONE);
     }
 
     static ChangeSet creation(List<DesiredObject> streams, long schemaVersion) {
         List<DesiredObject> objects = new ArrayList<>(streams);
         objects.addFirst(
-                new DesiredObject.DesiredNamespace(NamespaceName.SYSTEM, Labels.NONE, Origin.NONE));
+                new DesiredObject(
+                        NamespaceName.SYSTEM.value(),
+                        Labels.NONE,
+                        NamespaceSpec.UNLIMITED,
+                        Origin.NONE));
         return ChangeSet.apply("", objects, at(schemaVersion));
     }
 

@@ -1,46 +1,55 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.model.DataSize;
-import io.hadron.core.model.GroupSpec;
-import io.hadron.core.model.IssuerSpec;
+import io.hadron.core.fields.KindDefinition;
 import io.hadron.core.model.Labels;
-import io.hadron.core.model.LinkSpec;
-import io.hadron.core.model.PipelineSpec;
-import io.hadron.core.model.RoleSpec;
-import io.hadron.core.model.ScheduleSpec;
-import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.QuotedText;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.Spec;
 import io.hadron.core.model.WorkSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The complete spec of an object, with all defaults. */
-public sealed interface Target {
-    Labels labels();
-
-    /** Returns true for a following group, pipeline, schedule or connector. */
-    default boolean follows() {
-        return (this instanceof GroupTarget group && group.spec().mirror())
-                || (this instanceof PipelineTarget pipeline && pipeline.mirror())
-                || (this instanceof WorkTarget work && work.spec().mirror() != null)
-                || (this instanceof ScheduleTarget schedule && schedule.spec().mirror());
+/** The labels and the complete spec that an object has, or is to get. */
+public record Target(Labels labels, Spec spec) {
+    public static Target of(SchemaObject object) {
+        return new Target(object.meta().labels(), object.spec());
     }
 
-    record NamespaceTarget(
-            Labels labels, @Nullable Integer maxPartitions, @Nullable DataSize maxDisk)
-            implements Target {}
+    /** Returns the fields that differ, by their paths in documents. Null stands for no object. */
+    static List<FieldChange> difference(@Nullable Target now, @Nullable Target next) {
+        Map<String, String> from = now == null ? Map.of() : now.texts();
+        Map<String, String> to = next == null ? Map.of() : next.texts();
+        Set<String> paths = new LinkedHashSet<>(to.keySet());
+        paths.addAll(from.keySet());
+        List<FieldChange> changes = new ArrayList<>();
+        for (String path : paths) {
+            String before = from.getOrDefault(path, "");
+            String after = to.getOrDefault(path, "");
+            if (!before.equals(after)) {
+                changes.add(new FieldChange(path, before, after));
+            }
+        }
+        return changes;
+    }
 
-    record StreamTarget(Labels labels, StreamSpec spec) implements Target {}
+    private Map<String, String> texts() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        labels.values().forEach((key, value) -> texts.put("metadata.labels." + key, value));
+        if (spec instanceof WorkSpec work) {
+            work.fields().forEach((path, value) -> texts.put("spec." + path, shown(value)));
+        } else {
+            KindDefinition.of(spec.kind()).flatten(spec, texts);
+        }
+        return texts;
+    }
 
-    record GroupTarget(Labels labels, GroupSpec spec) implements Target {}
-
-    record PipelineTarget(Labels labels, PipelineSpec spec, boolean mirror) implements Target {}
-
-    record WorkTarget(Labels labels, WorkSpec spec) implements Target {}
-
-    record RoleTarget(Labels labels, RoleSpec spec) implements Target {}
-
-    record IssuerTarget(Labels labels, IssuerSpec spec) implements Target {}
-
-    record LinkTarget(Labels labels, LinkSpec spec) implements Target {}
-
-    record ScheduleTarget(Labels labels, ScheduleSpec spec) implements Target {}
+    private static String shown(String value) {
+        String quoted = QuotedText.of(value);
+        return !value.isEmpty() && quoted.length() == value.length() + 2 ? value : quoted;
+    }
 }

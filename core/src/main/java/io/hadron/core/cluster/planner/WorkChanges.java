@@ -1,9 +1,10 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.model.CodeRef;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.WorkInfo;
@@ -34,10 +35,10 @@ public final class WorkChanges {
      * Adds the values that the cluster keeps for a document: versions of plugins, the last reset,
      * and skips.
      */
-    static WorkSpec resolve(PluginIndex plugins, DesiredWork wish, @Nullable WorkInfo now) {
-        WorkSpec spec = wish.spec();
+    static WorkSpec resolve(
+            PluginIndex plugins, ObjectRef ref, WorkSpec spec, @Nullable WorkInfo now) {
         if (spec.kind() == Kind.JOB) {
-            return pinned(plugins, wish, now);
+            return pinned(plugins, ref, spec, now);
         }
         if (now == null) {
             return SourceCheck.resolve(null, spec, true);
@@ -59,14 +60,15 @@ public final class WorkChanges {
         return SourceCheck.resolve(now.spec(), next, startsAfresh(now.spec(), next));
     }
 
-    private static WorkSpec pinned(PluginIndex plugins, DesiredWork job, @Nullable WorkInfo now) {
-        WorkSpec spec = job.spec();
+    private static WorkSpec pinned(
+            PluginIndex plugins, ObjectRef job, WorkSpec given, @Nullable WorkInfo now) {
+        WorkSpec spec = given;
         for (String field : WorkSpec.CODE_FIELDS) {
             CodeRef code = spec.code(field);
             if (code == null || code.sha256() != null) {
                 continue;
             }
-            List<WorkInfo> offers = plugins.offering(job.ref(), field, code.name());
+            List<WorkInfo> offers = plugins.offering(job, field, code.name());
             CodeRef stored = now == null ? null : now.spec().code(field);
             if (stored != null && stored.name().equals(code.name())) {
                 spec = spec.with(field, stored.toString());
@@ -85,13 +87,13 @@ public final class WorkChanges {
      * A reset or a skip sends back the document that it has read, and must not undo a change made
      * meanwhile.
      */
-    static boolean isOutdated(WorkInfo now, DesiredWork wish, String field) {
-        String order = wish.spec().get(field);
+    static boolean isOutdated(WorkInfo now, Labels labels, WorkSpec spec, String field) {
+        String order = spec.get(field);
         return order != null
-                && wish.spec().mirror() == null
+                && spec.mirror() == null
                 && !order.equals(now.spec().get(field))
-                && !(wish.labels().equals(now.meta().labels())
-                        && wish.spec().equals(now.spec().with(field, order)));
+                && !(labels.equals(now.meta().labels())
+                        && spec.equals(now.spec().with(field, order)));
     }
 
     static boolean startsAfresh(WorkSpec now, WorkSpec next) {
@@ -109,21 +111,21 @@ public final class WorkChanges {
         return options.managed() == null
                 && !options.takeOver()
                 && now instanceof WorkInfo work
-                && target instanceof Target.WorkTarget next
-                && next.labels().equals(work.meta().labels())
-                && SourceCheck.without(next.spec())
+                && target instanceof Target(_, WorkSpec next)
+                && target.labels().equals(work.meta().labels())
+                && SourceCheck.without(next)
                         .equals(
                                 SourceCheck.without(work.spec())
-                                        .with("reset", next.spec().reset())
-                                        .with(Skips.FIELD, next.spec().get(Skips.FIELD)));
+                                        .with("reset", next.reset())
+                                        .with(Skips.FIELD, next.get(Skips.FIELD)));
     }
 
     /** Returns true for a skip by hand, which also leaves the object with its branch. */
     public static boolean isSkip(SchemaObject now, Target target, ChangeSet.Options options) {
         return isReset(now, target, options)
                 && now instanceof WorkInfo work
-                && target instanceof Target.WorkTarget next
-                && !Objects.equals(work.spec().get(Skips.FIELD), next.spec().get(Skips.FIELD));
+                && target instanceof Target(_, WorkSpec next)
+                && !Objects.equals(work.spec().get(Skips.FIELD), next.get(Skips.FIELD));
     }
 
     private static Map<String, String> identity(WorkSpec spec) {

@@ -11,6 +11,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.WorkSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class WorkLimits {
         if (changes.isEmpty()) {
             return;
         }
-        state.work().forEach(work -> add(work.ref(), 1, bytes(SpecFields.target(work))));
+        state.work().forEach(work -> add(work.ref(), 1, bytes(Target.of(work))));
         changes.forEach(change ->
                 add(
                         change.ref(),
@@ -123,12 +124,12 @@ final class WorkLimits {
 
     static long growth(MetadataView state, PlannedChange change) {
         SchemaObject now = state.object(change.ref());
-        return bytes(change.target()) - (now == null ? 0 : bytes(SpecFields.target(now)));
+        return bytes(change.target()) - (now == null ? 0 : bytes(Target.of(now)));
     }
 
     static long bytes(@Nullable Target target) {
-        return target instanceof Target.WorkTarget work
-                ? AccessLimits.bytes(work.spec()) + AccessLimits.bytes(work.labels())
+        return target instanceof Target(_, WorkSpec work)
+                ? AccessLimits.bytes(work) + AccessLimits.bytes(target.labels())
                 : 0;
     }
 

@@ -11,6 +11,7 @@ import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject.WorkInfo;
+import io.hadron.core.model.SpecReference;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
@@ -21,8 +22,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Checks the references of connectors and jobs, in the state after the change set. */
 final class WorkRelations {
@@ -31,37 +30,21 @@ final class WorkRelations {
 
     private final MetadataView state;
     private final PluginIndex plugins;
-    private final Map<ObjectRef, PlannedChange> planned;
-    private final Predicate<ObjectRef> exists;
+    private final PlannedState after;
     private final List<Problem> problems;
-    private final Map<ObjectRef, WorkSpec> work = new TreeMap<>();
-    private final SortedMap<ObjectRef, PipelineSpec> pipelines = new TreeMap<>();
+    private final Map<ObjectRef, WorkSpec> work;
+    private final SortedMap<ObjectRef, PipelineSpec> pipelines;
 
     /** The users of each object that the change set takes away. */
     private final SortedMap<ObjectRef, SortedSet<ObjectRef>> users = new TreeMap<>();
 
-    WorkRelations(
-            MetadataView state,
-            Map<ObjectRef, PlannedChange> planned,
-            Predicate<ObjectRef> exists,
-            List<Problem> problems) {
-        this.state = state;
+    WorkRelations(PlannedState after) {
+        this.after = after;
+        this.state = after.before();
         this.plugins = new PluginIndex(state);
-        this.planned = planned;
-        this.exists = exists;
-        this.problems = problems;
-        state.work().forEach(info -> work.put(info.ref(), info.spec()));
-        state.pipelines().forEach(info -> pipelines.put(info.ref(), info.spec()));
-        for (PlannedChange change : planned.values()) {
-            if (change.target() instanceof Target.WorkTarget wanted) {
-                work.put(change.ref(), wanted.spec());
-            } else if (change.target() instanceof Target.PipelineTarget wanted) {
-                pipelines.put(change.ref(), wanted.spec());
-            } else {
-                work.remove(change.ref());
-                pipelines.remove(change.ref());
-            }
-        }
+        this.problems = after.problems();
+        this.work = after.specs(WorkSpec.class, state.work());
+        this.pipelines = after.specs(PipelineSpec.class, state.pipelines());
     }
 
     void check() {
@@ -71,14 +54,15 @@ final class WorkRelations {
         work.forEach(this::checkReferences);
         users.forEach(this::inUse);
         checkLoops();
-        problems.addAll(new HarmfulWork(state, planned).problems(work, pipelines));
+        problems.addAll(new HarmfulWork(state, after.planned()).problems(work, pipelines));
     }
 
     private void checkReferences(ObjectRef user, WorkSpec spec) {
-        require(user, spec.input() == null ? "config.stream" : "input", Kind.STREAM, spec.reads());
-        require(user, "output", Kind.STREAM, spec.output());
-        require(user, "account", Kind.ACCOUNT, spec.account());
-        require(user, "stage", Kind.PIPELINE, spec.pipeline());
+        for (SpecReference used : spec.references(user)) {
+            if (!after.touches(user) || after.checkExists(user, used)) {
+                noteUse(user, used.target());
+            }
+        }
         checkStage(user, spec);
         WorkSpec job = spec.job();
         if (job != null) {
@@ -99,22 +83,21 @@ final class WorkRelations {
             problems.add(
                     new Problem(
                             ProblemCode.NOT_AVAILABLE_YET,
-                            place(sink, "job"),
+                            after.place(sink, "job"),
                             sink + ": the sink job needs feature level " + FeatureLevel.TEAMS,
                             "raise the level with: hadron cluster upgrade"));
         } else if (sink.name().length() > MAX_JOB_PREFIX) {
-            problems.add(
-                    new Problem(
-                            ProblemCode.INVALID_VALUE,
-                            place(sink, "job"),
-                            sink + ": its name is too long to begin the names of its jobs",
-                            "use at most " + MAX_JOB_PREFIX + " characters"));
+            after.refuse(
+                    sink,
+                    "job",
+                    "its name is too long to begin the names of its jobs",
+                    "use at most " + MAX_JOB_PREFIX + " characters");
         }
     }
 
     /** One of several plugins with a type may go, unless the user names its version. */
     private void notePlugins(ObjectRef user, CodeRef code, List<WorkInfo> offers) {
-        boolean oneStays = offers.stream().map(WorkInfo::ref).anyMatch(exists);
+        boolean oneStays = offers.stream().map(WorkInfo::ref).anyMatch(after::exists);
         String version = code.sha256();
         for (WorkInfo plugin : offers) {
             if (!oneStays || (version != null && version.equals(plugin.spec().sha256()))) {
@@ -123,28 +106,9 @@ final class WorkRelations {
         }
     }
 
-    private void require(ObjectRef user, String field, Kind kind, @Nullable String name) {
-        if (name == null) {
-            return;
-        }
-        ObjectRef used = sibling(user, kind, name);
-        if (planned.containsKey(user) && !exists.test(used)) {
-            problems.add(
-                    new Problem(
-                            kind == Kind.STREAM
-                                    ? ProblemCode.UNKNOWN_STREAM
-                                    : ProblemCode.INVALID_VALUE,
-                            place(user, field),
-                            user + ": " + field + " names " + used + ", which does not exist",
-                            "create it in the same change set, or correct the name"));
-        } else {
-            noteUse(user, used);
-        }
-    }
-
     private void noteUse(ObjectRef user, ObjectRef used) {
-        PlannedChange change = planned.get(used);
-        PlannedChange own = planned.get(user);
+        PlannedChange change = after.change(used);
+        PlannedChange own = after.change(user);
         if (change != null
                 && (change.action() == ChangeAction.DELETE
                         || (change.action() == ChangeAction.REPLACE
@@ -156,18 +120,8 @@ final class WorkRelations {
     }
 
     private void inUse(ObjectRef used, SortedSet<ObjectRef> all) {
-        problems.add(
-                new Problem(
-                        ProblemCode.IN_USE,
-                        place(used, "type"),
-                        used
-                                + " cannot be "
-                                + (exists.test(used) ? "replaced: " : "deleted: ")
-                                + all.getFirst()
-                                + (all.size() == 1
-                                        ? " needs it"
-                                        : " and " + (all.size() - 1) + " more need it"),
-                        howToFree(all)));
+        String need = all.size() == 1 ? " needs it" : " and " + (all.size() - 1) + " more need it";
+        after.refuseRemoval(used, after.place(used, "type"), all.getFirst() + need, howToFree(all));
     }
 
     private static String howToFree(SortedSet<ObjectRef> users) {
@@ -199,10 +153,10 @@ final class WorkRelations {
             return;
         }
         problems.add(
-                planned.containsKey(user)
+                after.touches(user)
                         ? new Problem(
                                 ProblemCode.UNKNOWN_STAGE,
-                                place(user, "stage"),
+                                after.place(user, "stage"),
                                 user + ": " + ref + " has no stage " + stage,
                                 "its stages are "
                                         + String.join(
@@ -212,17 +166,17 @@ final class WorkRelations {
                                                         .toList()))
                         : new Problem(
                                 ProblemCode.IN_USE,
-                                place(ref, "stages"),
+                                after.place(ref, "stages"),
                                 ref + " cannot lose the stage " + stage + ": " + user + " needs it",
                                 "delete or change the connector first"));
     }
 
     private void refuseWait(ObjectRef user, ObjectRef pipeline, String stage, int index) {
         problems.add(
-                planned.containsKey(user)
+                after.touches(user)
                         ? new Problem(
                                 ProblemCode.INVALID_VALUE,
-                                place(user, "stage"),
+                                after.place(user, "stage"),
                                 user
                                         + ": the stage "
                                         + stage
@@ -232,7 +186,7 @@ final class WorkRelations {
                                 "name a stage without 'await'")
                         : new Problem(
                                 ProblemCode.IN_USE,
-                                place(pipeline, "stages[" + index + "].await"),
+                                after.place(pipeline, "stages[" + index + "].await"),
                                 pipeline
                                         + " cannot turn "
                                         + stage
@@ -274,10 +228,9 @@ final class WorkRelations {
             if (ring.stream().anyMatch(work::containsKey)) {
                 Place place =
                         ring.stream()
-                                .filter(ref ->
-                                        ref.kind() != Kind.STREAM && planned.containsKey(ref))
+                                .filter(ref -> ref.kind() != Kind.STREAM && after.touches(ref))
                                 .findFirst()
-                                .map(ref -> place(ref, "output"))
+                                .map(ref -> after.place(ref, "output"))
                                 .orElse(Place.NONE);
                 problems.add(
                         new Problem(
@@ -300,11 +253,6 @@ final class WorkRelations {
         feeds.computeIfAbsent(sibling(reader, Kind.STREAM, input), _ -> new ArrayList<>())
                 .add(reader);
         feeds.put(reader, outputs);
-    }
-
-    private Place place(ObjectRef ref, String field) {
-        PlannedChange change = planned.get(ref);
-        return change == null ? Place.NONE : change.origin().of("spec." + field);
     }
 
     private static ObjectRef sibling(ObjectRef ref, Kind kind, String name) {

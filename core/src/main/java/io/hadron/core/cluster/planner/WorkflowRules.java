@@ -1,7 +1,6 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
 import io.hadron.core.model.EventRules;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.ProblemCode;
@@ -27,7 +26,7 @@ public final class WorkflowRules {
     public static boolean areUsedBy(ChangeSet changes) {
         return changes.objects().stream()
                 .anyMatch(object ->
-                        object instanceof DesiredPipeline pipeline && pipeline.spec().isWorkflow());
+                        object.spec() instanceof PipelineSpec pipeline && pipeline.isWorkflow());
     }
 
     /** Returns the path of a field that makes the pipeline a workflow. */

@@ -124,18 +124,7 @@ public final class MetadataEditor {
     }
 
     public @Nullable SchemaObject object(ObjectRef ref) {
-        return switch (ref.kind()) {
-            case NAMESPACE -> tables.namespaces.get(ref.namespaceName());
-            case STREAM -> tables.streamNames.get(ref.qualified());
-            case GROUP -> tables.groupNames.get(ref.qualified());
-            case PIPELINE -> tables.pipelineNames.get(ref.qualified());
-            case CONNECTOR, JOB, ACCOUNT, PLUGIN -> tables.work.get(ref);
-            case ROLE -> tables.access.role(ref.name());
-            case ISSUER -> tables.access.issuer(ref.name());
-            case SCHEDULE -> tables.schedules.get(ref.qualified());
-            case LINK -> tables.links.get(ref.name());
-            case USER, TOKEN -> null;
-        };
+        return tables.object(ref);
     }
 
     public @Nullable StreamInfo stream(QualifiedName name) {

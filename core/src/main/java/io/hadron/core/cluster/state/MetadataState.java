@@ -114,13 +114,7 @@ public final class MetadataState implements MetadataView {
             all.add(new StateEntry.LevelEntry(tables.level));
         }
         tables.nodes.values().forEach(node -> all.add(new StateEntry.NodeEntry(node)));
-        tables.namespaces.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
-        tables.streams.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
-        tables.groups.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
-        tables.pipelines.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
-        schedules().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
-        tables.links.values().forEach(link -> all.add(new StateEntry.ObjectEntry(link)));
-        tables.work.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
+        tables.stored().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         controlGroups().forEach(group -> all.add(new StateEntry.ControlGroupEntry(group)));
         tables.tombstones.values().forEach(dead -> all.add(new StateEntry.TombstoneEntry(dead)));
         tables.requests.values().forEach(done -> all.add(new StateEntry.RequestEntry(done)));
@@ -279,18 +273,12 @@ public final class MetadataState implements MetadataView {
 
     @Override
     public @Nullable SchemaObject object(ObjectRef ref) {
-        return switch (ref.kind()) {
-            case NAMESPACE -> namespace(ref.namespaceName());
-            case STREAM -> stream(ref.qualified());
-            case GROUP -> group(ref.qualified());
-            case PIPELINE -> pipeline(ref.qualified());
-            case CONNECTOR, JOB, ACCOUNT, PLUGIN -> tables.work.get(ref);
-            case ROLE -> tables.access.role(ref.name());
-            case ISSUER -> tables.access.issuer(ref.name());
-            case SCHEDULE -> tables.schedules.get(ref.qualified());
-            case LINK -> link(ref.name());
-            case USER, TOKEN -> null;
-        };
+        return tables.object(ref);
+    }
+
+    @Override
+    public List<SchemaObject> objects() {
+        return tables.listed();
     }
 
     @Override

@@ -24,8 +24,11 @@ import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The maps of the state, with their indexes. Only the {@link MetadataEditor} that made a copy
@@ -143,6 +146,55 @@ final class Tables {
                     kafkaGroups = kafkaGroups.remove(config.group());
             case StateEntry.AuditEntry(AuditRecord done) -> audit = audit.remove(done.version());
         }
+    }
+
+    @Nullable SchemaObject object(ObjectRef ref) {
+        return switch (ref.kind()) {
+            case NAMESPACE -> namespaces.get(ref.namespaceName());
+            case STREAM -> streamNames.get(ref.qualified());
+            case GROUP -> groupNames.get(ref.qualified());
+            case PIPELINE -> pipelineNames.get(ref.qualified());
+            case CONNECTOR, JOB, ACCOUNT, PLUGIN -> work.get(ref);
+            case ROLE -> access.role(ref.name());
+            case ISSUER -> access.issuer(ref.name());
+            case SCHEDULE -> schedules.get(ref.qualified());
+            case LINK -> links.get(ref.name());
+            case USER, TOKEN -> null;
+        };
+    }
+
+    /** Returns all objects, in the order of lists. */
+    List<SchemaObject> listed() {
+        return joined(
+                List.of(
+                        namespaces.values(),
+                        streams.values(),
+                        groups.values(),
+                        pipelines.values(),
+                        work.values(),
+                        schedules.values(),
+                        access.roles(),
+                        access.issuers(),
+                        links.values()));
+    }
+
+    /** Returns the objects outside {@link #access}, in the order of snapshots. */
+    List<SchemaObject> stored() {
+        return joined(
+                List.of(
+                        namespaces.values(),
+                        streams.values(),
+                        groups.values(),
+                        pipelines.values(),
+                        schedules.values(),
+                        links.values(),
+                        work.values()));
+    }
+
+    private static List<SchemaObject> joined(List<Collection<? extends SchemaObject>> tables) {
+        List<SchemaObject> all = new ArrayList<>();
+        tables.forEach(all::addAll);
+        return all;
     }
 
     private int changesOf(long version) {

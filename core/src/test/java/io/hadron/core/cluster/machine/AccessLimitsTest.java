@@ -17,7 +17,6 @@ import io.hadron.core.cluster.AccessCommand.SweepExpired;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.AccessEntry.RevokedEntry;
 import io.hadron.core.cluster.state.AccessEntry.SessionEntry;
@@ -28,6 +27,7 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PasswordHash;
@@ -155,7 +155,11 @@ class AccessLimitsTest {
         cluster.run(
                 Wishes.apply(
                         "",
-                        new DesiredNamespace(NamespaceName.DEFAULT, Labels.NONE, 2, Origin.NONE),
+                        new DesiredObject(
+                                NamespaceName.DEFAULT.value(),
+                                Labels.NONE,
+                                new NamespaceSpec(2, null),
+                                Origin.NONE),
                         Wishes.stream("default/a", 2)));
         cluster.refuses(
                 Wishes.apply("", Wishes.stream("default/a", 3)), ProblemCode.LIMIT_EXCEEDED);

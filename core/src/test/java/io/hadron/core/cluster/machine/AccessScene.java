@@ -10,8 +10,7 @@ import io.hadron.core.cluster.AccessCommand.SetPassword;
 import io.hadron.core.cluster.AccessCommand.StartSession;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
-import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.AccessState;
 import io.hadron.core.model.BuiltInRoles;
@@ -127,17 +126,17 @@ final class AccessScene {
         return new StartSession(hash(secret), owner, VIEWER, NOW + 12 * HOUR, NOW);
     }
 
-    static DesiredRole role(String name, int patterns) {
+    static DesiredObject role(String name, int patterns) {
         List<String> names = IntStream.range(0, patterns).mapToObj(i -> "stream-" + i).toList();
         var rule = new RoleSpec.Rule("shop", new TreeMap<>(Map.of(RoleSpec.Verb.CONSUME, names)));
-        return new DesiredRole(
+        return new DesiredObject(
                 name,
                 Labels.NONE,
                 new RoleSpec(List.of(rule), RoleSpec.ClusterRight.NONE, RoleSpec.Quota.NONE),
                 Origin.NONE);
     }
 
-    static DesiredIssuer issuer(String audience, String role) {
+    static DesiredObject issuer(String audience, String role) {
         var spec =
                 new IssuerSpec(
                         "https://id.example.org",
@@ -146,6 +145,6 @@ final class AccessScene {
                         "",
                         "",
                         true);
-        return new DesiredIssuer("corp", Labels.NONE, spec, Origin.NONE);
+        return new DesiredObject("corp", Labels.NONE, spec, Origin.NONE);
     }
 }

@@ -14,8 +14,7 @@ import io.hadron.core.cluster.MetadataCommand.ReportCaughtUp;
 import io.hadron.core.cluster.MetadataCommand.ReportEstablished;
 import io.hadron.core.cluster.MetadataCommand.SetNodeMode;
 import io.hadron.core.cluster.MetadataOutcome;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.leadership.LeaderChoice;
 import io.hadron.core.cluster.placement.Rebalancer;
@@ -114,11 +113,11 @@ public final class ClusterRig {
         scene.applied(Wishes.apply("q" + requests++, wish(name, partitions, replicas)));
     }
 
-    public static DesiredStream wish(String name, int partitions, int replicas) {
-        return new DesiredStream(
+    public static DesiredObject wish(String name, int partitions, int replicas) {
+        return new DesiredObject(
                 QualifiedName.parse(name),
                 Labels.NONE,
-                new StreamWish(
+                new StreamSpec(
                         StreamType.STANDARD,
                         partitions,
                         replicas,

@@ -23,7 +23,7 @@ import io.hadron.core.cluster.AccessCommand.SweepExpired;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.document.CompletedRequest;
-import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.AccessState;
 import io.hadron.core.model.Labels;
@@ -128,11 +128,11 @@ class CredentialsTest {
 
     @Test
     void newCredentialsUsesAndLabelsLeaveTheAccessVersion() {
-        DesiredIssuer issuer = issuer("a", "viewer");
+        DesiredObject issuer = issuer("a", "viewer");
         cluster.run(Wishes.apply("", issuer, role("r", 1)));
         long version = access().version();
         var labeled =
-                new DesiredIssuer(
+                new DesiredObject(
                         "corp",
                         new Labels(new TreeMap<>(Map.of("commit", "a"))),
                         issuer.spec(),

@@ -16,8 +16,10 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.StreamSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,19 +57,20 @@ class KafkaMetadataTest {
         List<ChangeSet> changes =
                 List.of(
                         applying(
-                                new DesiredObject.DesiredStream(
-                                        LONG,
-                                        Labels.NONE,
-                                        DesiredObject.StreamWish.DEFAULT,
-                                        Origin.NONE)),
+                                new DesiredObject(
+                                                LONG,
+                                                Labels.NONE,
+                                                StreamSpec.standard(),
+                                                Origin.NONE)
+                                        .omitting(OmittedCounts.BOTH)),
                         applying(
-                                new DesiredObject.DesiredGroup(
+                                new DesiredObject(
                                         QualifiedName.parse("g"),
                                         Labels.NONE,
                                         GroupSpec.of(LONG.name()),
                                         Origin.NONE)),
                         applying(
-                                new DesiredObject.DesiredRole(
+                                new DesiredObject(
                                         "r",
                                         Labels.NONE,
                                         new RoleSpec(

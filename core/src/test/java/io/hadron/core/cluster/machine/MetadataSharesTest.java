@@ -13,6 +13,7 @@ import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectName;
@@ -94,8 +95,11 @@ class MetadataSharesTest {
         addOthers();
         assertThat(takes(more("schedules", "shop", 1))).isEqualTo(level == FeatureLevel.TEAMS);
         var quota =
-                new DesiredObject.DesiredNamespace(
-                        NamespaceName.DEFAULT, Labels.NONE, null, DataSize.ofMib(1), Origin.NONE);
+                new DesiredObject(
+                        NamespaceName.DEFAULT.value(),
+                        Labels.NONE,
+                        new NamespaceSpec(null, DataSize.ofMib(1)),
+                        Origin.NONE);
         assertThat(AccessLevel.isTooNew(scene.state, Wishes.apply("", quota)))
                 .isEqualTo(level < FeatureLevel.TEAMS);
     }
@@ -204,9 +208,8 @@ class MetadataSharesTest {
                         .limit(count)
                         .<DesiredObject>map(name ->
                                 limit.equals("schedules")
-                                        ? new DesiredObject.DesiredSchedule(
-                                                name, Labels.NONE, times, Origin.NONE)
-                                        : new DesiredObject.DesiredWork(
+                                        ? new DesiredObject(name, Labels.NONE, times, Origin.NONE)
+                                        : new DesiredObject(
                                                 name, Labels.NONE, account, Origin.NONE))
                         .toArray(DesiredObject[]::new));
     }

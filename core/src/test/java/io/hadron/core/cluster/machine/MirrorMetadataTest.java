@@ -13,11 +13,6 @@ import io.hadron.core.cluster.MirrorCommand.Promoted;
 import io.hadron.core.cluster.MirrorCommand.Stopped;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
@@ -35,10 +30,12 @@ import io.hadron.core.model.MirrorState.Pin;
 import io.hadron.core.model.MirrorState.Reason;
 import io.hadron.core.model.MirrorState.Stop;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Problem;
@@ -47,6 +44,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -100,17 +98,19 @@ class MirrorMetadataTest {
 
     @Test
     void aCompactedMirrorFollowsItsSourceAndItsDocumentStaysValid() {
-        DesiredStream plain =
+        DesiredObject plain =
                 Wishes.stream(
                         "prices",
                         null,
                         Retention.UNLIMITED.compacted(Duration.ofHours(1), Duration.ofHours(1)));
         var document =
-                new DesiredStream(
-                        plain.name(),
-                        Labels.NONE,
-                        plain.wish().withMirror(new MirrorSpec.Linked("eu", plain.name())),
-                        Origin.NONE);
+                new DesiredObject(
+                                plain.name(),
+                                Labels.NONE,
+                                ((StreamSpec) plain.spec())
+                                        .withMirror(new MirrorSpec.Linked("eu", plain.name())),
+                                Origin.NONE)
+                        .omitting(plain.omitted());
         apply(document, Wishes.group("local", "prices"));
         report(pinned("prices", 3));
         StreamInfo grown = stream("prices");
@@ -126,7 +126,12 @@ class MirrorMetadataTest {
 
     @Test
     void aQuotaHoldsBackOnlyTheMirrorThatExceedsIt() {
-        apply(new DesiredNamespace(NamespaceName.DEFAULT, Labels.NONE, 5, Origin.NONE));
+        apply(
+                new DesiredObject(
+                        NamespaceName.DEFAULT.value(),
+                        Labels.NONE,
+                        new NamespaceSpec(5, null),
+                        Origin.NONE));
         report(pinned("orders", 3), pinned("letters", 3));
         assertThat(state.partitionCount()).isEqualTo(4);
         assertThat(stream("letters").copy().obstacle()).contains("its quota is 5");
@@ -266,26 +271,31 @@ class MirrorMetadataTest {
         assertThat(state.entries()).contains(new StateEntry.ObjectEntry(state.link("l99")));
     }
 
-    private static DesiredLink link(String name, String host) {
-        return new DesiredLink(name, Labels.NONE, new LinkSpec(host, null, null), Origin.NONE);
+    private static DesiredObject link(String name, String host) {
+        return new DesiredObject(name, Labels.NONE, new LinkSpec(host, null, null), Origin.NONE);
     }
 
-    private static DesiredStream mirror(String name, String source) {
-        return new DesiredStream(
-                QualifiedName.parse(name),
+    private static DesiredObject mirror(String name, String source) {
+        return new DesiredObject(
+                        QualifiedName.parse(name),
+                        Labels.NONE,
+                        StreamSpec.standard()
+                                .withMirror(
+                                        new MirrorSpec.Linked("eu", QualifiedName.parse(source))),
+                        Origin.NONE)
+                .omitting(OmittedCounts.BOTH);
+    }
+
+    private static DesiredObject follower() {
+        DesiredObject local = Wishes.group("billing", "orders", "letters");
+        return new DesiredObject(
+                local.name(),
                 Labels.NONE,
-                StreamWish.DEFAULT.withMirror(
-                        new MirrorSpec.Linked("eu", QualifiedName.parse(source))),
+                ((GroupSpec) local.spec()).withMirror(true),
                 Origin.NONE);
     }
 
-    private static DesiredGroup follower() {
-        DesiredGroup local = Wishes.group("billing", "orders", "letters");
-        return new DesiredGroup(
-                local.name(), Labels.NONE, local.spec().withMirror(true), Origin.NONE);
-    }
-
-    private static DesiredGroup latest(String name, boolean follows) {
+    private static DesiredObject latest(String name, boolean follows) {
         var spec =
                 new GroupSpec(
                         new ObjectName("orders"),
@@ -294,7 +304,7 @@ class MirrorMetadataTest {
                         null,
                         new StartPosition.Latest(),
                         OpenTransactions.SKIP);
-        return new DesiredGroup(
+        return new DesiredObject(
                 QualifiedName.parse(name), Labels.NONE, spec.withMirror(follows), Origin.NONE);
     }
 

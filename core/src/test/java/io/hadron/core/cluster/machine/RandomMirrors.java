@@ -3,15 +3,17 @@ package io.hadron.core.cluster.machine;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.MirrorState;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StreamSpec;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 /** The part of {@link RandomCommands} on links and mirrors. */
 record RandomMirrors(Random random) {
     private DesiredObject link() {
-        return new DesiredObject.DesiredLink(
+        return new DesiredObject(
                 "l" + random.nextInt(2),
                 Labels.NONE,
                 new LinkSpec("h" + random.nextInt(2), null, null),
@@ -28,16 +30,17 @@ record RandomMirrors(Random random) {
     }
 
     DesiredObject mirrored(DesiredObject plain) {
-        return switch (plain) {
-            case DesiredObject.DesiredStream stream ->
-                    new DesiredObject.DesiredStream(
-                            stream.name(),
-                            Labels.NONE,
-                            StreamWish.DEFAULT.withMirror(origin(stream.name())),
-                            Origin.NONE);
-            case DesiredObject.DesiredGroup group ->
-                    new DesiredObject.DesiredGroup(
-                            group.name(), Labels.NONE, group.spec().withMirror(true), Origin.NONE);
+        return switch (plain.spec()) {
+            case StreamSpec _ ->
+                    new DesiredObject(
+                                    plain.name(),
+                                    Labels.NONE,
+                                    StreamSpec.standard().withMirror(origin(plain.name())),
+                                    Origin.NONE)
+                            .omitting(OmittedCounts.BOTH);
+            case GroupSpec group ->
+                    new DesiredObject(
+                            plain.name(), Labels.NONE, group.withMirror(true), Origin.NONE);
             default -> link();
         };
     }

@@ -4,17 +4,14 @@ import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
 import io.hadron.core.cluster.MetadataCommand.NodeStarted;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
-import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
@@ -35,34 +32,35 @@ public final class Wishes {
         return new NodeStarted(CLUSTER, NODE, "localhost:7400", STORE, session, 1_000);
     }
 
-    public static DesiredNamespace namespace(String name) {
-        return new DesiredNamespace(new NamespaceName(name), Labels.NONE, Origin.NONE);
+    public static DesiredObject namespace(String name) {
+        return new DesiredObject(name, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE);
     }
 
-    public static DesiredStream stream(String name, Integer partitions) {
+    public static DesiredObject stream(String name, Integer partitions) {
         return stream(name, partitions, Retention.UNLIMITED);
     }
 
-    public static DesiredStream stream(String name, Integer partitions, Retention retention) {
-        StreamWish wish =
-                new StreamWish(
+    public static DesiredObject stream(String name, Integer partitions, Retention retention) {
+        StreamSpec wish =
+                new StreamSpec(
                         StreamType.STANDARD,
-                        partitions,
-                        null,
+                        partitions == null ? 1 : partitions,
+                        1,
                         retention,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
-        return new DesiredStream(QualifiedName.parse(name), Labels.NONE, wish, Origin.NONE);
+        return new DesiredObject(QualifiedName.parse(name), Labels.NONE, wish, Origin.NONE)
+                .omitting(new OmittedCounts(partitions == null, true));
     }
 
-    public static DesiredGroup group(String name, String stream) {
-        return new DesiredGroup(
+    public static DesiredObject group(String name, String stream) {
+        return new DesiredObject(
                 QualifiedName.parse(name),
                 Labels.NONE,
                 GroupSpec.of(new ObjectName(stream)),
                 Origin.NONE);
     }
 
-    public static DesiredGroup group(String name, String stream, String deadLetter) {
+    public static DesiredObject group(String name, String stream, String deadLetter) {
         GroupSpec plain = GroupSpec.of(new ObjectName(stream));
         GroupSpec spec =
                 new GroupSpec(
@@ -72,7 +70,7 @@ public final class Wishes {
                         new ObjectName(deadLetter),
                         plain.start(),
                         plain.openTransactions());
-        return new DesiredGroup(QualifiedName.parse(name), Labels.NONE, spec, Origin.NONE);
+        return new DesiredObject(QualifiedName.parse(name), Labels.NONE, spec, Origin.NONE);
     }
 
     public static ObjectRef ref(String text) {

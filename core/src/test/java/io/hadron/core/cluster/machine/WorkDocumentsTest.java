@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.Transition;
@@ -107,7 +106,7 @@ class WorkDocumentsTest {
                         "",
                         IntStream.range(0, count)
                                 .<DesiredObject>mapToObj(i ->
-                                        new DesiredWork(
+                                        new DesiredObject(
                                                 QualifiedName.parse("j" + i),
                                                 Labels.NONE,
                                                 spec,
@@ -165,7 +164,7 @@ class WorkDocumentsTest {
                         ChangeSet.apply(
                                 "",
                                 List.of(
-                                        new DesiredWork(
+                                        new DesiredObject(
                                                 QualifiedName.parse(name),
                                                 Labels.NONE,
                                                 spec,

@@ -199,7 +199,7 @@ record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData 
                 GroupConfigs.of(view, request.groupId())
                         .newSpec(stream.name(), System.currentTimeMillis());
         Labels labels = new Labels(new TreeMap<>(Map.of(GroupConfigs.SHARE_LABEL, "share")));
-        return ObjectEdit.put(new DesiredObject.DesiredGroup(name, labels, spec, Origin.NONE));
+        return ObjectEdit.put(new DesiredObject(name, labels, spec, Origin.NONE));
     }
 
     private ApiException oneTopic() {

@@ -170,7 +170,7 @@ record ConfigWriting(long largestRecord) {
             return null;
         }
         return ObjectEdit.put(
-                new DesiredObject.DesiredGroup(
+                new DesiredObject(
                         group.name(),
                         group.meta().labels(),
                         next.applyTo(group.spec()),

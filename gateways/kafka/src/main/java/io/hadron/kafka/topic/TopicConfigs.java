@@ -144,8 +144,7 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
     }
 
     DesiredObject document(QualifiedName name) {
-        return new DesiredObject.DesiredStream(
-                name, labels, DesiredObject.StreamWish.of(spec), Origin.NONE);
+        return new DesiredObject(name, labels, spec, Origin.NONE);
     }
 
     private static Retention retention(Map<String, String> configs) {

@@ -3,13 +3,16 @@ package io.hadron.server.api.access;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.GroupSpec;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
-import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.Spec;
+import io.hadron.core.model.SpecReference;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The needs of a document. Pipelines and groups with dead letters copy records, so their author
@@ -20,37 +23,19 @@ final class DocumentNeeds {
 
     /** The needs that follow from the document alone. */
     static Needs of(DesiredObject document) {
-        Needs change = Needs.change(document.ref());
+        ObjectRef ref = document.ref();
+        Needs change = Needs.change(ref);
         List<Needs> needs = new ArrayList<>();
-        switch (document) {
-            case DesiredObject.DesiredGroup group -> {
-                QualifiedName stream = group.name().sibling(group.spec().stream());
-                Needs member = Needs.object(Right.GROUPS, group.ref()).and(consume(stream));
-                needs.add(
-                        Needs.isForAdmins(group.ref()) || group.spec().mirror()
-                                ? change
-                                : member.or(change));
-                // A group shows the metadata of its stream.
-                needs.add(Needs.object(Right.VIEW, ObjectRef.stream(stream)));
-                add(needs, group.name(), group.spec());
-            }
-            case DesiredObject.DesiredPipeline pipeline -> {
-                needs.add(change);
-                add(needs, pipeline.name(), pipeline.spec());
-            }
-            case DesiredObject.DesiredSchedule schedule -> {
-                needs.add(change);
-                needs.add(publish(schedule.name().sibling(schedule.spec().stream())));
-            }
-            case DesiredObject.DesiredWork work ->
-                    needs.add(WorkNeeds.ofAuthor(work.ref(), work.spec()));
-            case DesiredObject.DesiredNamespace _,
-                    DesiredObject.DesiredStream _,
-                    DesiredObject.DesiredRole _,
-                    DesiredObject.DesiredIssuer _,
-                    DesiredObject.DesiredLink _ ->
-                    needs.add(change);
+        if (document.spec() instanceof GroupSpec group) {
+            ObjectRef stream = ObjectRef.stream(document.name().sibling(group.stream()));
+            Needs member = Needs.object(Right.GROUPS, ref).and(Needs.object(Right.CONSUME, stream));
+            needs.add(Needs.isForAdmins(ref) || group.mirror() ? change : member.or(change));
+            // A group shows the metadata of its stream.
+            needs.add(Needs.object(Right.VIEW, stream));
+        } else if (!ref.kind().isWork()) {
+            needs.add(change);
         }
+        needs.addAll(toRun(ref, document.spec()));
         return new Needs.All(needs);
     }
 
@@ -59,64 +44,55 @@ final class DocumentNeeds {
      * since a link's token may read more than the author may.
      */
     static boolean choosesSource(MetadataView view, DesiredObject document) {
-        if (document instanceof DesiredObject.DesiredWork work) {
-            return work.spec().restore() != null || work.spec().mirror() != null;
+        if (document.spec() instanceof WorkSpec work) {
+            return work.restore() != null || work.mirror() != null;
         }
-        if (document instanceof DesiredObject.DesiredPipeline wish) {
+        if (document.spec() instanceof PipelineSpec wish) {
             return wish.mirror()
-                    && !(view.object(wish.ref()) instanceof SchemaObject.PipelineInfo now
+                    && !(view.object(document.ref()) instanceof SchemaObject.PipelineInfo now
                             && now.mirror()
-                            && now.spec().input().equals(wish.spec().input()));
+                            && now.spec().input().equals(wish.input()));
         }
-        return document instanceof DesiredObject.DesiredStream wish
-                && wish.wish().mirror() != null
-                && !(view.object(wish.ref()) instanceof SchemaObject.StreamInfo now
-                        && wish.wish().mirror().equals(now.spec().mirror()));
+        return document.spec() instanceof StreamSpec wish
+                && wish.mirror() != null
+                && !(view.object(document.ref()) instanceof SchemaObject.StreamInfo now
+                        && wish.mirror().equals(now.spec().mirror()));
     }
 
     /** The further needs if the object exists. */
     static Needs toReplace(SchemaObject present, DesiredObject document) {
-        List<Needs> needs = new ArrayList<>(List.of(Needs.change(document.ref())));
-        switch (present) {
-            // Members that start together all create their group.
-            case SchemaObject.GroupInfo group
-                    when document instanceof DesiredObject.DesiredGroup wish
-                            && wish.spec().equals(group.spec())
-                            && wish.labels().equals(group.meta().labels()) ->
-                    needs.clear();
-            case SchemaObject.GroupInfo group -> add(needs, group.name(), group.spec());
-            case SchemaObject.PipelineInfo pipeline -> add(needs, pipeline.name(), pipeline.spec());
-            case SchemaObject.ScheduleInfo schedule ->
-                    needs.add(publish(schedule.name().sibling(schedule.spec().stream())));
-            case SchemaObject.WorkInfo work ->
-                    needs.add(WorkNeeds.ofAuthor(work.ref(), work.spec()));
-            case SchemaObject.NamespaceInfo _,
-                    SchemaObject.StreamInfo _,
-                    SchemaObject.RoleInfo _,
-                    SchemaObject.IssuerInfo _,
-                    SchemaObject.LinkInfo _ -> {}
+        // Members that start together all create their group.
+        if (present instanceof SchemaObject.GroupInfo
+                && document.spec().equals(present.spec())
+                && document.labels().equals(present.meta().labels())) {
+            return new Needs.All(List.of());
         }
+        List<Needs> needs = new ArrayList<>(List.of(Needs.change(document.ref())));
+        needs.addAll(toRun(present.ref(), present.spec()));
         return new Needs.All(needs);
     }
 
-    private static void add(List<Needs> needs, QualifiedName group, GroupSpec spec) {
-        ObjectName letters = spec.deadLetter();
-        if (letters != null) {
-            needs.add(consume(group.sibling(spec.stream())));
-            needs.add(publish(group.sibling(letters)));
+    /** The rights to let the cluster or a worker do what the spec says. */
+    private static List<Needs> toRun(ObjectRef ref, Spec spec) {
+        if (spec instanceof WorkSpec work) {
+            return List.of(WorkNeeds.ofAuthor(ref, work));
         }
+        List<SpecReference> used = spec.references(ref);
+        if (used.stream().noneMatch(SpecReference::isWritten) && !(spec instanceof PipelineSpec)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        on(used, SpecReference.Use.READS, Right.CONSUME),
+                        on(used, SpecReference.Use.WRITES, Right.PUBLISH))
+                .toList();
     }
 
-    private static void add(List<Needs> needs, QualifiedName pipeline, PipelineSpec spec) {
-        needs.add(consume(pipeline.sibling(spec.input())));
-        spec.targets(pipeline).forEach(target -> needs.add(publish(target)));
-    }
-
-    private static Needs consume(QualifiedName stream) {
-        return Needs.object(Right.CONSUME, ObjectRef.stream(stream));
-    }
-
-    private static Needs publish(QualifiedName stream) {
-        return Needs.object(Right.PUBLISH, ObjectRef.stream(stream));
+    private static Stream<Needs> on(List<SpecReference> used, SpecReference.Use use, Right right) {
+        return used.stream()
+                .filter(reference -> reference.use() == use)
+                .map(SpecReference::target)
+                .distinct()
+                .sorted()
+                .map(stream -> Needs.object(right, stream));
     }
 }

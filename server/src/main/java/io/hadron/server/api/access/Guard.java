@@ -10,6 +10,7 @@ import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.WorkSpec;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TopicNames;
 import io.hadron.proto.wire.Failure;
@@ -147,18 +148,17 @@ public final class Guard {
     private @Nullable Failure document(DesiredObject document) {
         Failure refusal = refusal(DocumentNeeds.of(document));
         if (refusal != null
-                && document instanceof DesiredObject.DesiredWork job
-                && WorkNeeds.isPrescribed(metadata.get(), job)
-                && allows(Right.WORK, Target.of(job.ref()))) {
+                && WorkNeeds.isPrescribed(metadata.get(), document)
+                && allows(Right.WORK, Target.of(document.ref()))) {
             return null;
         }
         if (refusal == null && DocumentNeeds.choosesSource(metadata.get(), document)) {
             return refusal(Needs.object(Right.CLUSTER_ADMIN, document.ref()));
         }
         if (refusal == null
-                && document instanceof DesiredObject.DesiredWork work
-                && work.spec().kind() == Kind.ACCOUNT) {
-            return refusal(WorkNeeds.ofAccount(metadata.get(), work));
+                && document.spec() instanceof WorkSpec work
+                && work.kind() == Kind.ACCOUNT) {
+            return refusal(WorkNeeds.ofAccount(metadata.get(), document.ref(), work));
         }
         SchemaObject present = refusal == null ? metadata.get().object(document.ref()) : null;
         return present == null ? refusal : refusal(DocumentNeeds.toReplace(present, document));

@@ -1,7 +1,7 @@
 package io.hadron.server.api.access;
 
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
@@ -71,12 +71,11 @@ final class WorkNeeds {
     }
 
     /** An account decides where its secrets and the records of its users go. */
-    static Needs ofAccount(MetadataView view, DesiredWork account) {
-        String namespace = account.ref().namespace();
-        String name = account.ref().name();
-        WorkSpec next = account.spec();
+    static Needs ofAccount(MetadataView view, ObjectRef account, WorkSpec next) {
+        String namespace = account.namespace();
+        String name = account.name();
         WorkSpec now =
-                view.object(account.ref()) instanceof WorkInfo stored
+                view.object(account) instanceof WorkInfo stored
                         ? stored.spec()
                         : WorkSpec.of(Kind.ACCOUNT);
         if (now.with("rate", null).equals(next.with("rate", null))) {
@@ -86,7 +85,7 @@ final class WorkNeeds {
                 view.work().stream()
                         .filter(work ->
                                 work.ref().namespace().equals(namespace)
-                                        && !work.ref().equals(account.ref()))
+                                        && !work.ref().equals(account))
                         .map(work -> Objects.requireNonNullElse(work.spec().job(), work.spec()))
                         .toList();
         List<Needs> needs = new ArrayList<>();
@@ -112,7 +111,7 @@ final class WorkNeeds {
      * Returns true for a new job that a sink prescribes. A worker may submit it for the sink's
      * author.
      */
-    static boolean isPrescribed(MetadataView view, DesiredWork job) {
+    static boolean isPrescribed(MetadataView view, DesiredObject job) {
         return job.spec().kind() == Kind.JOB
                 && view.object(job.ref()) == null
                 && view.work().stream()

@@ -4,10 +4,6 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.planner.TransactionStream;
@@ -20,7 +16,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.Labels;
-import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
@@ -94,8 +90,8 @@ final class Founding {
     void addWorkflowStreams(int replicas, WorkflowPlan plan) {
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredNamespace(
-                                new NamespaceName(NAMESPACE), Labels.NONE, Origin.NONE),
+                        new DesiredObject(
+                                NAMESPACE, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE),
                         stream(WorkflowPlan.INPUT, replicas),
                         stream(WorkflowPlan.RESULTS, replicas));
         apply(
@@ -109,8 +105,8 @@ final class Founding {
     void addScheduleStream(int replicas) {
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredNamespace(
-                                new NamespaceName(NAMESPACE), Labels.NONE, Origin.NONE),
+                        new DesiredObject(
+                                NAMESPACE, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE),
                         stream(SchedulePlan.STREAM, replicas));
         apply(
                 MetadataCommand.ApplyChangeSet.of(
@@ -121,8 +117,8 @@ final class Founding {
     void addPlain(int replicas) {
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredNamespace(
-                                new NamespaceName(NAMESPACE), Labels.NONE, Origin.NONE),
+                        new DesiredObject(
+                                NAMESPACE, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE),
                         stream(name("orders"), replicas),
                         stream(name("letters"), replicas),
                         group("readers", POOL, new ObjectName("letters")),
@@ -155,7 +151,7 @@ final class Founding {
     /** Adds an OutTable stream with a group that is ordered by key. */
     TableSetup addTable(int replicas, Dedupe.IdKind ids) {
         var wish =
-                new StreamWish(
+                new StreamSpec(
                         StreamType.OUT_TABLE,
                         1,
                         replicas,
@@ -179,8 +175,8 @@ final class Founding {
                         OpenTransactions.SKIP);
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredStream(name("table"), Labels.NONE, wish, Origin.NONE),
-                        new DesiredGroup(name("keyed"), Labels.NONE, spec, Origin.NONE));
+                        new DesiredObject(name("table"), Labels.NONE, wish, Origin.NONE),
+                        new DesiredObject(name("keyed"), Labels.NONE, spec, Origin.NONE));
         apply(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
@@ -210,7 +206,7 @@ final class Founding {
     /** Adds a compacted stream with three groups, and a transaction controller for its writers. */
     CompactedSetup addCompacted(int replicas) {
         var wish =
-                new StreamWish(
+                new StreamSpec(
                         StreamType.STANDARD,
                         1,
                         replicas,
@@ -218,7 +214,7 @@ final class Founding {
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredStream(name("prices"), Labels.NONE, wish, Origin.NONE),
+                        new DesiredObject(name("prices"), Labels.NONE, wish, Origin.NONE),
                         endless("pool", "prices", OpenTransactions.SKIP),
                         endless("single", "prices", OpenTransactions.SKIP, Ordering.NONE, 1),
                         endless("lanes", "prices", OpenTransactions.SKIP, Ordering.KEY, 20));
@@ -255,11 +251,11 @@ final class Founding {
     }
 
     /** A group that never gives a message up. */
-    static DesiredGroup endless(String name, String stream, OpenTransactions mode) {
+    static DesiredObject endless(String name, String stream, OpenTransactions mode) {
         return endless(name, stream, mode, Ordering.NONE, 20);
     }
 
-    private static DesiredGroup endless(
+    private static DesiredObject endless(
             String name, String stream, OpenTransactions mode, Ordering ordering, int maxInFlight) {
         var delivery =
                 new DeliveryPolicy(
@@ -268,7 +264,7 @@ final class Founding {
                         SEQUENCE.backoff(),
                         Duration.ofMillis(700),
                         60);
-        return new DesiredGroup(
+        return new DesiredObject(
                 name(name),
                 Labels.NONE,
                 new GroupSpec(
@@ -285,10 +281,10 @@ final class Founding {
         return QualifiedName.parse(NAMESPACE + "/" + name);
     }
 
-    private static DesiredGroup group(
+    private static DesiredObject group(
             String name, DeliveryPolicy delivery, @Nullable ObjectName deadLetter) {
         GroupSpec base = GroupSpec.of(new ObjectName("orders"));
-        return new DesiredGroup(
+        return new DesiredObject(
                 name(name),
                 Labels.NONE,
                 new GroupSpec(
@@ -301,15 +297,15 @@ final class Founding {
                 Origin.NONE);
     }
 
-    private static DesiredStream stream(QualifiedName name, int replicas) {
+    private static DesiredObject stream(QualifiedName name, int replicas) {
         var wish =
-                new StreamWish(
+                new StreamSpec(
                         StreamType.STANDARD,
                         1,
                         replicas,
                         Retention.UNLIMITED,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
-        return new DesiredStream(name, Labels.NONE, wish, Origin.NONE);
+        return new DesiredObject(name, Labels.NONE, wish, Origin.NONE);
     }
 
     /** The command that changes the number of replicas of a stream. */
@@ -318,10 +314,10 @@ final class Founding {
                 ChangeSet.apply(
                         "replicas" + version,
                         List.of(
-                                new DesiredStream(
+                                new DesiredObject(
                                         stream.name(),
                                         Labels.NONE,
-                                        StreamWish.of(stream.spec().withReplicas(count)),
+                                        stream.spec().withReplicas(count),
                                         Origin.NONE)),
                         ChangeSet.Options.NONE),
                 0);

@@ -3,11 +3,6 @@ package io.hadron.simulation.controller;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
-import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
-import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
-import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
-import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.EventRules;
@@ -15,6 +10,8 @@ import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.NamespaceSpec;
+import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
@@ -58,7 +55,7 @@ public record MirrorObjects(MirrorPlan plan, int replicas) {
         }
         if (plan.has(Feature.LINK)) {
             wishes.add(
-                    new DesiredLink(
+                    new DesiredObject(
                             LINK,
                             Labels.NONE,
                             new LinkSpec("hadron://source:7400", null, null),
@@ -93,7 +90,12 @@ public record MirrorObjects(MirrorPlan plan, int replicas) {
 
     private void addOrders(
             List<DesiredObject> wishes, QualifiedName name, @Nullable MirrorSpec origin) {
-        wishes.add(new DesiredNamespace(name.namespace(), Labels.NONE, Origin.NONE));
+        wishes.add(
+                new DesiredObject(
+                        name.namespace().value(),
+                        Labels.NONE,
+                        NamespaceSpec.UNLIMITED,
+                        Origin.NONE));
         wishes.add(
                 stream(
                         name,
@@ -104,26 +106,31 @@ public record MirrorObjects(MirrorPlan plan, int replicas) {
         }
     }
 
-    private DesiredStream stream(
+    private DesiredObject stream(
             QualifiedName name, boolean compacted, @Nullable MirrorSpec origin) {
         var wish =
-                new DesiredObject.StreamWish(
+                new StreamSpec(
                         StreamType.STANDARD,
-                        origin instanceof MirrorSpec.Linked ? null : 1,
+                        1,
                         replicas,
                         compacted ? CompactedSetup.RETENTION : Retention.UNLIMITED,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
-        return new DesiredStream(name, Labels.NONE, wish.withMirror(origin), Origin.NONE);
+        return new DesiredObject(name, Labels.NONE, wish.withMirror(origin), Origin.NONE)
+                .omitting(new OmittedCounts(origin instanceof MirrorSpec.Linked, false));
     }
 
-    private static DesiredGroup group(QualifiedName name, boolean follows) {
+    private static DesiredObject group(QualifiedName name, boolean follows) {
         GroupSpec spec =
-                Founding.endless(name.name().value(), SOURCE.name().value(), OpenTransactions.SKIP)
-                        .spec();
-        return new DesiredGroup(name, Labels.NONE, spec.withMirror(follows), Origin.NONE);
+                (GroupSpec)
+                        Founding.endless(
+                                        name.name().value(),
+                                        SOURCE.name().value(),
+                                        OpenTransactions.SKIP)
+                                .spec();
+        return new DesiredObject(name, Labels.NONE, spec.withMirror(follows), Origin.NONE);
     }
 
-    private static DesiredPipeline pipeline(QualifiedName name, List<StageSpec.Output> outputs) {
+    private static DesiredObject pipeline(QualifiedName name, List<StageSpec.Output> outputs) {
         var backOff = new Backoff(Duration.ofMillis(50), Duration.ofMillis(400));
         var stage =
                 new StageSpec(
@@ -151,6 +158,6 @@ public record MirrorObjects(MirrorPlan plan, int replicas) {
                         List.of(stage),
                         false,
                         EventRules.NONE);
-        return new DesiredPipeline(name, Labels.NONE, spec, Origin.NONE);
+        return new DesiredObject(name, Labels.NONE, spec, Origin.NONE);
     }
 }

@@ -21,7 +21,7 @@ public record WorkflowPlan(boolean transactions, int spareHeapBytes) implements 
     public static final QualifiedName RESULTS = QualifiedName.parse("simulated/results");
 
     public static DesiredObject wish(PipelineSpec spec) {
-        return new DesiredObject.DesiredPipeline(PIPELINE, Labels.NONE, spec, Origin.NONE);
+        return new DesiredObject(PIPELINE, Labels.NONE, spec, Origin.NONE);
     }
 
     static WorkflowPlan draw(Dice dice) {

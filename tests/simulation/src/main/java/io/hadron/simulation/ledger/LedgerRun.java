@@ -4,12 +4,12 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.pipeline.InstanceView;
 import io.hadron.core.pipeline.Phase;
 import io.hadron.history.Rule;
@@ -142,9 +142,8 @@ public final class LedgerRun implements RunPart {
 
     /** The controller refuses this while it has too few nodes for the new replicas. */
     private void resize(int partitions) {
-        StreamWish wish =
-                StreamWish.of(scene.stream(WorkflowPlan.INPUT).spec().withPartitions(partitions));
-        apply(new DesiredObject.DesiredStream(WorkflowPlan.INPUT, Labels.NONE, wish, Origin.NONE));
+        StreamSpec wish = scene.stream(WorkflowPlan.INPUT).spec().withPartitions(partitions);
+        apply(new DesiredObject(WorkflowPlan.INPUT, Labels.NONE, wish, Origin.NONE));
     }
 
     private void grow() {

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.history.ledger.Decision;
@@ -83,29 +84,26 @@ final class Relocation {
     }
 
     private boolean create() {
-        var wish =
-                DesiredObject.StreamWish.of(scene.stream(shop.input).spec())
-                        .withMirror(new MirrorSpec.Restored("a copy"));
+        var wish = scene.stream(shop.input).spec().withMirror(new MirrorSpec.Restored("a copy"));
         boolean created =
                 scene.apply(
                         MetadataCommand.ApplyChangeSet.of(
                                 ChangeSet.apply(
                                         "",
                                         List.of(
-                                                new DesiredObject.DesiredNamespace(
-                                                        input.namespace(),
+                                                new DesiredObject(
+                                                        input.namespace().value(),
                                                         Labels.NONE,
+                                                        NamespaceSpec.UNLIMITED,
                                                         Origin.NONE),
-                                                new DesiredObject.DesiredStream(
+                                                new DesiredObject(
                                                         input, Labels.NONE, wish, Origin.NONE),
-                                                new DesiredObject.DesiredStream(
+                                                new DesiredObject(
                                                         input.sibling(WorkflowPlan.RESULTS.name()),
                                                         Labels.NONE,
-                                                        DesiredObject.StreamWish.of(
-                                                                scene.stream(WorkflowPlan.RESULTS)
-                                                                        .spec()),
+                                                        scene.stream(WorkflowPlan.RESULTS).spec(),
                                                         Origin.NONE),
-                                                new DesiredObject.DesiredPipeline(
+                                                new DesiredObject(
                                                         input.sibling(WorkflowPlan.PIPELINE.name()),
                                                         Labels.NONE,
                                                         shop.graph.spec(),

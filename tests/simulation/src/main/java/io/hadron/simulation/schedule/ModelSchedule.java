@@ -1,7 +1,6 @@
 package io.hadron.simulation.schedule;
 
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.cluster.document.DesiredObject.DesiredSchedule;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Cron;
 import io.hadron.core.model.Labels;
@@ -36,7 +35,7 @@ final class ModelSchedule {
                         bits(1, 31, 1),
                         bits(1, 12, 1),
                         bits(0, 6, 1));
-        return new DesiredSchedule(
+        return new DesiredObject(
                 SchedulePlan.STREAM.sibling(new ObjectName(name)),
                 Labels.NONE,
                 new ScheduleSpec(cron, zone, SchedulePlan.STREAM.name(), name),

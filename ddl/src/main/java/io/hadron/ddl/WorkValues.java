@@ -1,66 +1,51 @@
 package io.hadron.ddl;
 
+import io.hadron.core.fields.ValueShape;
+import io.hadron.core.fields.ValueType;
 import io.hadron.core.model.DurationText;
-import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.StartPosition;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.Charset;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A rule for a value that is stored as text. */
-@FunctionalInterface
-interface ValueRule {
-    ValueRule TEXT = text -> require(!text.isBlank(), "is empty");
-    ValueRule NAME = ObjectName::plain;
-    ValueRule STREAM = ObjectName::ofStream;
+/** The rules for values of a {@link WorkField}. They throw IllegalArgumentException. */
+final class WorkValues {
+    static final ValueType<String> TEXT = rule(WorkValues::notBlank);
 
-    /** Throws IllegalArgumentException with a description of the error. */
-    void check(String text);
+    private WorkValues() {}
 
-    static ValueRule number(int min, int max) {
-        return text ->
-                require(
-                        text.matches("[0-9]{1,10}")
-                                && Long.parseLong(text) >= min
-                                && Long.parseLong(text) <= max,
-                        "must be a whole number from "
-                                + min
-                                + " to "
-                                + max
-                                + ", found "
-                                + Names.quoted(text));
+    static ValueType<String> rule(Consumer<String> check) {
+        return new ValueType<>(
+                ValueShape.TEXT,
+                text -> {
+                    check.accept(text);
+                    return text;
+                },
+                text -> text);
     }
 
-    static ValueRule duration(String min, String max) {
-        return text -> {
-            Duration value = DurationText.parse(text);
-            require(
-                    value.compareTo(DurationText.parse(min)) >= 0
-                            && value.compareTo(DurationText.parse(max)) <= 0,
-                    "must be " + min + " to " + max);
-        };
+    static ValueType<Duration> duration(String min, String max) {
+        return ValueType.duration(
+                DurationText.parse(min), DurationText.parse(max), min + " to " + max);
     }
 
-    static ValueRule word(String... words) {
-        return new Words(List.of(words));
+    static ValueType<String> word(String... words) {
+        return ValueType.oneOf(words, word -> word);
     }
 
-    /** One of some words. */
-    record Words(List<String> words) implements ValueRule {
-        @Override
-        public void check(String text) {
-            require(
-                    words.contains(text),
-                    Names.quoted(text) + " is not one of " + String.join(", ", words));
-        }
+    static void name(String text) {
+        var _ = ObjectName.plain(text);
+    }
+
+    private static void notBlank(String text) {
+        require(!text.isBlank(), "is empty");
     }
 
     static void rate(String text) {
@@ -85,8 +70,8 @@ interface ValueRule {
     static void stage(String text) {
         String[] parts = text.split("/", -1);
         require(parts.length == 2, "must be PIPELINE/STAGE");
-        NAME.check(parts[0]);
-        NAME.check(parts[1]);
+        name(parts[0]);
+        name(parts[1]);
     }
 
     static void notEmpty(String text) {
@@ -94,7 +79,7 @@ interface ValueRule {
     }
 
     static void timeFormat(String text) {
-        TEXT.check(text);
+        notBlank(text);
         var _ = DateTimeFormatter.ofPattern(text, Locale.ENGLISH);
     }
 
@@ -117,14 +102,6 @@ interface ValueRule {
         require(
                 text.matches("\\\\t|[\\x01-\\xff&&[^\"\\r\\n]]"),
                 "must be one character, or \\t for a tab");
-    }
-
-    static void zone(String text) {
-        try {
-            var _ = ZoneId.of(text);
-        } catch (DateTimeException e) {
-            throw new IllegalArgumentException("must be a zone such as UTC or Europe/Berlin", e);
-        }
     }
 
     /** A path with an optional query, which stays below an account's endpoint. */

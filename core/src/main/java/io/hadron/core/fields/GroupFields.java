@@ -1,0 +1,140 @@
+package io.hadron.core.fields;
+
+import static io.hadron.core.fields.ValueType.POSITION;
+import static io.hadron.core.fields.ValueType.STREAM_NAME;
+import static io.hadron.core.fields.ValueType.duration;
+import static io.hadron.core.fields.ValueType.number;
+import static io.hadron.core.fields.ValueType.oneOf;
+
+import io.hadron.core.model.Backoff;
+import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.GroupSpec.DeliveryPolicy;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OnFailure;
+import io.hadron.core.model.OpenTransactions;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.StartPosition;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The definition of a Group. */
+public final class GroupFields {
+    private static final DeliveryPolicy USUAL = DeliveryPolicy.DEFAULT;
+
+    static final ValueType<Ordering> ORDERINGS = oneOf(Ordering.values(), Ordering::text);
+    static final FieldTable<GroupSpec> SPEC = new FieldTable<>();
+
+    public static final Field<ObjectName> STREAM =
+            SPEC.required("stream", STREAM_NAME, GroupSpec::stream)
+                    .doc("The stream to consume. A change replaces the group.");
+    public static final Field<Boolean> MIRROR =
+            SPEC.flag("mirror", GroupSpec::mirror)
+                    .lastInPlans()
+                    .doc("Follows the group of this name at the source of a mirror.");
+    public static final Field<Ordering> ORDERING =
+            SPEC.defaulted("ordering", ORDERINGS, GroupSpec::ordering, Ordering.NONE)
+                    .doc("Whether the messages of a key keep their order.");
+    public static final Field<OnFailure> ON_FAILURE =
+            SPEC.defaulted(
+                            "onFailure",
+                            oneOf(OnFailure.values(), OnFailure::text),
+                            GroupSpec::onFailure,
+                            OnFailure.HOLD)
+                    .onlyIf(spec -> spec.ordering() == Ordering.KEY)
+                    .doc("Whether a failed message holds up its key. Needs ordering: key.");
+    public static final Field<Integer> MAX_IN_FLIGHT =
+            SPEC.defaulted(
+                            "maxInFlight",
+                            number(1, DeliveryPolicy.MAX_IN_FLIGHT),
+                            spec -> spec.delivery().maxInFlight(),
+                            USUAL.maxInFlight())
+                    .doc("The unsettled messages of one partition that all members may hold.");
+    public static final Field<Integer> MAX_DELIVERIES =
+            SPEC.defaulted(
+                            "maxDeliveries",
+                            number(1, DeliveryPolicy.MAX_DELIVERIES),
+                            spec -> spec.delivery().maxDeliveries(),
+                            USUAL.maxDeliveries())
+                    .doc("Attempts before a message goes to the dead-letter stream, if any.");
+    private static final BackoffFields BACKOFF =
+            BackoffFields.in(SPEC, spec -> spec.delivery().backoff());
+    public static final Field<Duration> ACK_TIMEOUT =
+            SPEC.optional(
+                            "ackTimeout",
+                            duration(
+                                    DeliveryPolicy.MIN_ACK_TIMEOUT,
+                                    DeliveryPolicy.MAX_ACK_TIMEOUT,
+                                    "100ms to 7d"),
+                            spec -> spec.delivery().ackTimeout())
+                    .doc("A message that is not settled in this time goes to another consumer.");
+    public static final Field<Integer> MAX_OUTSTANDING =
+            SPEC.optional(
+                            "maxOutstanding",
+                            number(1, DeliveryPolicy.MAX_OUTSTANDING),
+                            spec -> spec.delivery().maxOutstanding())
+                    .doc(
+                            "The most unfinished messages of one partition. By default 1000000, or 100000 with ordering: key.");
+    public static final Field<ObjectName> DEAD_LETTER =
+            SPEC.optional("deadLetter", STREAM_NAME, GroupSpec::deadLetter)
+                    .doc("The stream that gets the messages that are given up.");
+    public static final Field<StartPosition> START =
+            SPEC.defaulted("start", POSITION, GroupSpec::start, new StartPosition.First())
+                    .doc("Where a new group begins: first, latest, an offset or a time.");
+    public static final Field<OpenTransactions> OPEN_TRANSACTIONS =
+            SPEC.defaulted(
+                            "openTransactions",
+                            oneOf(OpenTransactions.values(), OpenTransactions::text),
+                            GroupSpec::openTransactions,
+                            OpenTransactions.SKIP)
+                    .doc("Whether the group passes open transactions, or waits for them.");
+
+    private GroupFields() {}
+
+    static Optional<GroupSpec> read(FieldSource spec, ObjectRef self) {
+        Optional<ObjectName> stream = spec.find(STREAM);
+        Ordering ordering = spec.get(ORDERING);
+        OnFailure onFailure = onFailure(spec, ordering);
+        DeliveryPolicy delivery = delivery(spec, ordering);
+        ObjectName deadLetter = spec.find(DEAD_LETTER).orElse(null);
+        StartPosition start = spec.get(START);
+        OpenTransactions open = spec.get(OPEN_TRANSACTIONS);
+        boolean mirror = spec.get(MIRROR);
+        return stream.flatMap(name ->
+                spec.valid(
+                        DEAD_LETTER,
+                        () ->
+                                new GroupSpec(
+                                        name,
+                                        ordering,
+                                        delivery,
+                                        deadLetter,
+                                        start,
+                                        open,
+                                        onFailure,
+                                        mirror)));
+    }
+
+    private static OnFailure onFailure(FieldSource spec, Ordering ordering) {
+        OnFailure chosen = spec.get(ON_FAILURE);
+        if (chosen != OnFailure.HOLD && ordering != Ordering.KEY && !spec.isWrong(ORDERING)) {
+            spec.problem(ON_FAILURE, chosen.text() + " needs ordering: key");
+        } else if (chosen == OnFailure.DEAD_LETTER && !spec.has(DEAD_LETTER)) {
+            spec.problem(ON_FAILURE, "deadLetter needs a stream in spec.deadLetter");
+        }
+        return chosen;
+    }
+
+    private static DeliveryPolicy delivery(FieldSource spec, Ordering ordering) {
+        int maxInFlight = spec.get(MAX_IN_FLIGHT);
+        int maxDeliveries = spec.get(MAX_DELIVERIES);
+        int usual =
+                ordering == Ordering.KEY
+                        ? DeliveryPolicy.KEYED_OUTSTANDING
+                        : USUAL.maxOutstanding();
+        int maxOutstanding = spec.find(MAX_OUTSTANDING).orElse(usual);
+        Backoff backoff = BACKOFF.read(spec);
+        Duration ackTimeout = spec.find(ACK_TIMEOUT).orElse(null);
+        return new DeliveryPolicy(maxInFlight, maxDeliveries, backoff, ackTimeout, maxOutstanding);
+    }
+}
