@@ -1,16 +1,16 @@
 package io.hadron.operations.deadletter;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.RedriveMarks;
+import io.hadron.ddl.DocumentView;
 import io.hadron.operations.Call;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Suggestions;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.util.List;
@@ -31,14 +31,13 @@ public record LetterOwner(
     }
 
     static LetterOwner of(ObjectInfo object) {
-        JsonNode spec = RenderedYaml.read(object.yaml()).path("spec");
-        boolean pipeline = object.ref().kind().equals("Pipeline");
+        DocumentView document = DocumentViews.of(object);
         return new LetterOwner(
-                pipeline,
+                object.ref().kind().equals("Pipeline"),
                 object.ref().namespace(),
                 object.ref().name(),
-                spec.path(pipeline ? "input" : "stream").asText(),
-                spec.path("deadLetter").asText());
+                document.input(),
+                document.deadLetter());
     }
 
     /** Finds an owner. A group with a dead-letter stream comes before a pipeline of its name. */

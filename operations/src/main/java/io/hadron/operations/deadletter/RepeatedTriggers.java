@@ -1,13 +1,13 @@
 package io.hadron.operations.deadletter;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.core.fields.PipelineFields;
 import io.hadron.core.model.TypePattern;
+import io.hadron.ddl.SpecView;
 import io.hadron.operations.Call;
-import io.hadron.operations.Json;
-import io.hadron.operations.RenderedYaml;
+import io.hadron.operations.DocumentViews;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 final class RepeatedTriggers {
     private final Call call;
     private final LetterOwner owner;
-    private final Map<String, JsonNode> untold = new TreeMap<>();
+    private final Map<String, SpecView> untold = new TreeMap<>();
     private final boolean ownerKnowsIds;
 
     RepeatedTriggers(Call call, LetterOwner owner, String stream) {
@@ -31,10 +31,10 @@ final class RepeatedTriggers {
                 call.admin().get("Pipeline", full.substring(0, full.indexOf('/')), "")) {
             LetterOwner reader = LetterOwner.of(pipeline);
             if (reader.source().equals(full)) {
-                untold.put(reader.fullName(), RenderedYaml.read(pipeline.yaml()).path("spec"));
+                untold.put(reader.fullName(), DocumentViews.of(pipeline).spec());
             }
         }
-        JsonNode own = owner.pipeline() ? untold.get(owner.fullName()) : null;
+        SpecView own = owner.pipeline() ? untold.get(owner.fullName()) : null;
         this.ownerKnowsIds = own != null && isUnique(own);
     }
 
@@ -42,7 +42,7 @@ final class RepeatedTriggers {
     void warn(Message record) {
         String type = record.type();
         for (var pipeline : new TreeMap<>(untold).entrySet()) {
-            List<String> triggers = Json.texts(pipeline.getValue().path("triggers"));
+            List<String> triggers = pipeline.getValue().texts(PipelineFields.TRIGGERS);
             if (triggers.isEmpty()
                     || (type != null
                             && triggers.stream()
@@ -58,7 +58,7 @@ final class RepeatedTriggers {
         }
     }
 
-    private String exception(String pipeline, JsonNode spec) {
+    private String exception(String pipeline, SpecView spec) {
         if (!isUnique(spec)) {
             return "";
         }
@@ -75,7 +75,7 @@ final class RepeatedTriggers {
                 : event;
     }
 
-    private static boolean isUnique(JsonNode spec) {
-        return spec.path("unique").asText().equals("key");
+    private static boolean isUnique(SpecView spec) {
+        return spec.is(PipelineFields.UNIQUE, true);
     }
 }

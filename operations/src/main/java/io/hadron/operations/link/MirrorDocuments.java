@@ -1,15 +1,21 @@
 package io.hadron.operations.link;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.fields.GroupFields;
+import io.hadron.core.fields.PipelineFields;
+import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Owned;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RedriveMarks;
+import io.hadron.ddl.DocumentView;
+import io.hadron.ddl.SpecView;
+import io.hadron.ddl.WorkFields;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Report;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Documents;
@@ -37,7 +43,7 @@ final class MirrorDocuments {
     private final Map<ObjectRef, List<Document>> connectorsOf = new HashMap<>();
     private final Set<ObjectRef> visited = new HashSet<>();
     private final Deque<ObjectRef> waiting = new ArrayDeque<>();
-    private final Map<ObjectRef, ObjectNode> documents = new LinkedHashMap<>();
+    private final Map<ObjectRef, DocumentView> documents = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
     MirrorDocuments(Mirroring.Order order, List<ObjectInfo> atSource, List<ObjectInfo> here) {
@@ -48,8 +54,7 @@ final class MirrorDocuments {
             source.put(ref, object.yaml());
             if (order.groups() && ref.kind().equals("Group") && !Owned.isOwned(ref.name())) {
                 groupsOf.computeIfAbsent(
-                                stream(ref, read(source, ref).at("/spec/stream")),
-                                _ -> new ArrayList<>())
+                                stream(ref, read(source, ref).input()), _ -> new ArrayList<>())
                         .add(ref);
             } else if (ref.kind().equals("Connector")) {
                 Document connector = Documents.of(object);
@@ -59,11 +64,9 @@ final class MirrorDocuments {
                                         .computeIfAbsent(used, _ -> new ArrayList<>())
                                         .add(connector));
             } else if (isWorkflow(ref)) {
-                JsonNode spec = read(source, ref).path("spec");
                 workflowsOf
                         .computeIfAbsent(
-                                stream(ref, spec.path(spec.has("input") ? "input" : "stream")),
-                                _ -> new ArrayList<>())
+                                stream(ref, read(source, ref).input()), _ -> new ArrayList<>())
                         .add(ref);
             }
         }
@@ -106,7 +109,7 @@ final class MirrorDocuments {
     void addRedriveMarks() {
         for (var owner : List.copyOf(documents.entrySet())) {
             ObjectRef ref = owner.getKey();
-            ObjectRef letters = stream(ref, owner.getValue().at("/spec/deadLetter"));
+            ObjectRef letters = stream(ref, owner.getValue().deadLetter());
             ObjectRef marks =
                     new ObjectRef(
                             "Group",
@@ -118,7 +121,12 @@ final class MirrorDocuments {
                     && documents.containsKey(letters)
                     && !documents.containsKey(marks)
                     && (!local.containsKey(marks) || order.allowDataLoss() || follows(marks))) {
-                adopt(marks).put("stream", letters.name()).put("mirror", true);
+                adopt(
+                        marks,
+                        given(marks)
+                                .spec()
+                                .with(GroupFields.STREAM, new ObjectName(letters.name()))
+                                .with(GroupFields.MIRROR, true));
             }
         }
     }
@@ -126,24 +134,24 @@ final class MirrorDocuments {
     Report<String> yaml() {
         return Report.of(
                 documents.values().stream()
-                        .map(RenderedYaml::write)
+                        .map(DocumentView::yaml)
                         .collect(Collectors.joining("---\n")),
                 notes);
     }
 
     private boolean mayMirror(ObjectRef stream) {
-        JsonNode origin = read(local, stream).at("/spec/mirror");
+        SpecView here = read(local, stream).spec();
         if (!local.containsKey(stream)
-                || (origin.path("link").asText().equals(order.link())
-                        && origin.path("stream").asText().equals(name(stream)))) {
+                || (here.text(StreamFields.MIRROR_LINK).equals(order.link())
+                        && here.text(StreamFields.MIRROR_STREAM).equals(name(stream)))) {
             return true;
         }
-        if (origin.isObject()) {
+        if (here.has(StreamFields.MIRROR)) {
             notes.add("Skipped " + name(stream) + ": it mirrors another source.");
             return false;
         }
         // With links both ways, the local stream is the original of the source's stream.
-        if (read(source, stream).path("spec").has("mirror")) {
+        if (read(source, stream).isMirror()) {
             notes.add(
                     "Skipped "
                             + name(stream)
@@ -157,29 +165,30 @@ final class MirrorDocuments {
 
     private void addMirror(ObjectRef stream) {
         addPlain(new ObjectRef("Namespace", "", stream.namespace()));
-        ObjectNode spec = adopt(stream).remove(List.of("partitions", "maxRecordSize"));
+        SpecView spec =
+                given(stream)
+                        .spec()
+                        .without(StreamFields.PARTITIONS)
+                        .without(StreamFields.MAX_RECORD_SIZE);
         if (!local.containsKey(stream)) {
-            spec.remove(List.of("replicas", "mirror"));
+            spec = spec.without(StreamFields.REPLICAS).without(StreamFields.MIRROR);
         }
-        ShorterLimits.of(read(source, stream).path("spec"), spec)
+        ShorterLimits.of(read(source, stream).spec(), spec)
                 .forEach(text -> notes.add(stream + ": " + text + "."));
-
-        ObjectNode mirror =
-                spec.withObjectProperty("mirror")
-                        .put("link", order.link())
-                        .put("stream", name(stream));
-        if (order.groups()) {
-            mirror.put("kafkaGroups", true);
-        }
+        spec =
+                spec.with(StreamFields.MIRROR_LINK, order.link())
+                        .with(StreamFields.MIRROR_STREAM, name(stream));
+        adopt(stream, order.groups() ? spec.with(StreamFields.MIRROR_KAFKA_GROUPS, true) : spec);
     }
 
     private void addGroup(ObjectRef group) {
-        ObjectNode spec = adopt(group).put("mirror", true);
-        spec.set("stream", read(source, group).at("/spec/stream"));
-        if (!spec.has("deadLetter")) {
+        ObjectName input = new ObjectName(read(source, group).input());
+        SpecView spec = given(group).spec();
+        adopt(group, spec.with(GroupFields.MIRROR, true).with(GroupFields.STREAM, input));
+        if (!spec.has(GroupFields.DEAD_LETTER)) {
             return;
         }
-        ObjectRef letters = stream(group, spec.path("deadLetter"));
+        ObjectRef letters = stream(group, spec.text(GroupFields.DEAD_LETTER));
         if (!source.containsKey(letters)) {
             addPlain(letters);
             notes.add(
@@ -207,9 +216,8 @@ final class MirrorDocuments {
             }
             return;
         }
-        ObjectNode spec = adopt(ref).removeAll();
-        spec.setAll(read(source, ref).withObjectProperty("spec"));
-        spec.put("mirror", true);
+        SpecView spec = read(source, ref).spec();
+        adopt(ref, spec.with(PipelineFields.MIRROR, true));
         connectorsOf.getOrDefault(ref, List.of()).forEach(this::addConnector);
         for (ObjectRef output : outputs(ref.namespace(), spec)) {
             if (!source.containsKey(output)) {
@@ -246,9 +254,11 @@ final class MirrorDocuments {
             notes.add(ref + " stays behind: it is only a copy at " + order.link() + ".");
         } else {
             checkLocalNeeds(connector);
-            ObjectNode spec = adopt(ref).removeAll();
-            spec.setAll(read(source, ref).withObjectProperty("spec"));
-            spec.putObject("mirror").put("link", order.link()).put("id", connector.id());
+            SpecView spec = read(source, ref).spec();
+            adopt(
+                    ref,
+                    spec.with(WorkFields.MIRROR_LINK, order.link())
+                            .with(WorkFields.MIRROR_ID, connector.id()));
             // The plan names a stream that the token does not see.
             used(connector).stream()
                     .filter(used -> !isWorkflow(used) && source.containsKey(used))
@@ -278,68 +288,58 @@ final class MirrorDocuments {
     }
 
     /** Returns the streams that a pipeline writes to, or the dead letters of a group. */
-    static List<ObjectRef> outputs(String namespace, JsonNode spec) {
+    static List<ObjectRef> outputs(String namespace, SpecView spec) {
+        DocumentView document = DocumentView.NONE.named("", namespace, "").withSpec(spec);
         List<ObjectRef> outputs = new ArrayList<>();
-        for (JsonNode stage : spec.path("stages")) {
-            for (JsonNode output : stage.path("outputs")) {
-                if (output.has("stream")) {
-                    outputs.add(
-                            new ObjectRef(
-                                    "Stream",
-                                    output.path("namespace").asText(namespace),
-                                    output.path("stream").asText()));
-                }
-            }
+        for (QualifiedName name : document.stageOutputs()) {
+            outputs.add(new ObjectRef("Stream", name.namespace().value(), name.name().value()));
         }
-        if (spec.has("deadLetter")) {
-            outputs.add(new ObjectRef("Stream", namespace, spec.path("deadLetter").asText()));
+        if (!document.deadLetter().isEmpty()) {
+            outputs.add(new ObjectRef("Stream", namespace, document.deadLetter()));
         }
         return outputs;
     }
 
+    static List<ObjectRef> outputs(String namespace, JsonNode spec) {
+        return outputs(namespace, view(spec));
+    }
+
+    static SpecView view(JsonNode spec) {
+        return DocumentViews.of("spec: " + spec).spec();
+    }
+
     private boolean follows(ObjectRef ref) {
-        return read(local, ref).path("spec").has("mirror");
+        return read(local, ref).isMirror();
     }
 
     private static boolean isWorkflow(ObjectRef ref) {
         return ref.kind().equals("Pipeline") || ref.kind().equals("Schedule");
     }
 
-    /** Adds the object's document, and returns its spec. */
-    private ObjectNode adopt(ObjectRef ref) {
-        ObjectNode given = read(local.containsKey(ref) ? local : source, ref);
+    /** Returns the local document of an object, or else that of the source. */
+    private DocumentView given(ObjectRef ref) {
+        return read(local.containsKey(ref) ? local : source, ref);
+    }
+
+    private void adopt(ObjectRef ref, SpecView spec) {
         // The source decides neither kind nor name, since the documents are applied with an admin's
         // rights.
-        ObjectNode document = header(ref);
-        if (given.at("/metadata/labels") instanceof ObjectNode labels) {
-            document.withObjectProperty("metadata").set("labels", labels);
-        }
-        documents.put(ref, document);
-        return document.putObject("spec").setAll(given.withObjectProperty("spec"));
+        documents.put(
+                ref, DocumentViews.header(ref).withLabels(given(ref).labels()).withSpec(spec));
     }
 
     private void addPlain(ObjectRef ref) {
         if (!local.containsKey(ref)) {
-            documents.putIfAbsent(ref, header(ref));
+            documents.putIfAbsent(ref, DocumentViews.header(ref));
         }
     }
 
-    private static ObjectNode header(ObjectRef ref) {
-        ObjectNode document = Json.object().put("kind", ref.kind());
-        ObjectNode metadata = document.putObject("metadata");
-        if (!ref.namespace().isEmpty()) {
-            metadata.put("namespace", ref.namespace());
-        }
-        metadata.put("name", ref.name());
-        return document;
+    private static DocumentView read(Map<ObjectRef, String> cluster, ObjectRef ref) {
+        return DocumentViews.of(cluster.getOrDefault(ref, ""));
     }
 
-    private static ObjectNode read(Map<ObjectRef, String> cluster, ObjectRef ref) {
-        return RenderedYaml.read(cluster.getOrDefault(ref, ""));
-    }
-
-    private static ObjectRef stream(ObjectRef group, JsonNode name) {
-        return new ObjectRef("Stream", group.namespace(), name.asText());
+    private static ObjectRef stream(ObjectRef group, String name) {
+        return new ObjectRef("Stream", group.namespace(), name);
     }
 
     static String name(ObjectRef ref) {

@@ -1,43 +1,44 @@
 package io.hadron.operations.link;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.core.fields.FieldPath;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.DurationText;
+import io.hadron.ddl.SpecView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Finds the limits by which a mirror forgets earlier than its source. */
 final class ShorterLimits {
-    private record Limit(String field, ToLongFunction<String> value) {}
+    private record Limit(FieldPath field, ToLongFunction<String> value) {}
 
     private static final List<Limit> LIMITS =
             List.of(
-                    new Limit("retention.time", ShorterLimits::millis),
-                    new Limit("retention.size", text -> DataSize.parse(text).bytes()),
-                    new Limit("retention.tombstoneTime", ShorterLimits::millis),
-                    new Limit("dedupe.horizon", ShorterLimits::millis),
-                    new Limit("dedupe.maxIds", Long::parseLong));
+                    new Limit(StreamFields.RETENTION_TIME, ShorterLimits::millis),
+                    new Limit(StreamFields.RETENTION_SIZE, text -> DataSize.parse(text).bytes()),
+                    new Limit(StreamFields.TOMBSTONE_TIME, ShorterLimits::millis),
+                    new Limit(StreamFields.HORIZON, ShorterLimits::millis),
+                    new Limit(StreamFields.MAX_IDS, Long::parseLong));
 
     private ShorterLimits() {}
 
     /** Compares the specs of two streams. */
-    static List<String> of(JsonNode original, JsonNode mirror) {
+    static List<String> of(SpecView original, SpecView mirror) {
         List<String> found = new ArrayList<>();
         for (Limit limit : LIMITS) {
-            String path = "/" + limit.field.replace('.', '/');
-            JsonNode here = mirror.at(path);
-            JsonNode there = original.at(path);
-            if (!here.isMissingNode()
-                    && (there.isMissingNode()
-                            || limit.value.applyAsLong(here.asText())
-                                    < limit.value.applyAsLong(there.asText()))) {
+            String here = mirror.text(limit.field);
+            String there = original.text(limit.field);
+            if (!here.isEmpty()
+                    && (there.isEmpty()
+                            || limit.value.applyAsLong(here) < limit.value.applyAsLong(there))) {
                 found.add(
-                        limit.field
+                        String.join(".", limit.field.path())
                                 + " is only "
-                                + here.asText()
+                                + here
                                 + " here, but "
-                                + there.asText("unset")
+                                + (there.isEmpty() ? "unset" : there)
                                 + " at the source");
             }
         }
@@ -46,5 +47,9 @@ final class ShorterLimits {
 
     private static long millis(String text) {
         return DurationText.parse(text).toMillis();
+    }
+
+    static List<String> of(JsonNode original, JsonNode mirror) {
+        return of(MirrorDocuments.view(original), MirrorDocuments.view(mirror));
     }
 }

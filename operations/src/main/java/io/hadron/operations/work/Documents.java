@@ -1,19 +1,18 @@
 package io.hadron.operations.work;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.WorkSpec;
+import io.hadron.ddl.DocumentView;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.RenderedYaml;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -91,29 +90,14 @@ public final class Documents {
 
     /** Converts an object. Its fields are not checked, since a newer node may know more of them. */
     public static Document of(ObjectInfo info) {
-        JsonNode document = RenderedYaml.read(info.yaml());
+        DocumentView document = DocumentViews.of(info);
         return new Document(
                 info.ref().namespace(),
                 info.ref().name(),
                 info.id(),
                 info.revision(),
                 RenderedYaml.read(info.json()).path("createdMs").asLong(),
-                new Labels(texts("", document.path("metadata").path("labels"))),
-                new WorkSpec(
-                        Kind.of(info.ref().kind()).orElseThrow(),
-                        texts("", document.path("spec"))));
-    }
-
-    private static SortedMap<String, String> texts(String prefix, JsonNode mapping) {
-        SortedMap<String, String> texts = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> field : mapping.properties()) {
-            String path = prefix + field.getKey();
-            if (field.getValue().isObject()) {
-                texts.putAll(texts(path + ".", field.getValue()));
-            } else {
-                texts.put(path, field.getValue().asText());
-            }
-        }
-        return texts;
+                new Labels(document.labels()),
+                new WorkSpec(Kind.of(info.ref().kind()).orElseThrow(), document.spec().flat()));
     }
 }

@@ -5,11 +5,13 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.CallerDescription;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.fields.RoleFields;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.RoleSpec;
 import io.hadron.operations.Call;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.backup.format.SavedPoint;
 import io.hadron.operations.backup.inspect.NameList;
 import io.hadron.proto.ErrorCode;
@@ -27,10 +29,9 @@ final class Admission {
         if (caller.mode().equals("required")
                 && caller.documents().stream()
                         .noneMatch(role ->
-                                RenderedYaml.read(role)
-                                        .at("/spec/cluster")
-                                        .asText()
-                                        .equals("admin"))) {
+                                DocumentViews.of(role)
+                                        .spec()
+                                        .is(RoleFields.CLUSTER, RoleSpec.ClusterRight.ADMIN))) {
             throw HadronException.of(
                     Fault.of(
                                     ErrorCode.FORBIDDEN,

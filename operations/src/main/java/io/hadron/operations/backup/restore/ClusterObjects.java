@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.internal.admin.BackupCalls;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.core.fields.IssuerFields;
 import io.hadron.core.model.Owned;
+import io.hadron.ddl.DocumentView;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.backup.inspect.NameList;
@@ -26,13 +28,13 @@ final class ClusterObjects {
     private final Admin admin;
     private final String tag;
     private final Map<ObjectRef, ObjectInfo> objects = new LinkedHashMap<>();
-    private final Map<ObjectRef, ObjectNode> documents = new HashMap<>();
+    private final Map<ObjectRef, DocumentView> documents = new HashMap<>();
 
     ClusterObjects(Admin admin, String tag) {
         this.admin = admin;
         this.tag = tag;
         // An ordinary list of a large namespace would not fit into one answer.
-        BackupCalls.of(admin).documents().forEach(info -> objects.put(info.ref(), info));
+        ClientTools.of(admin).backups().documents().forEach(info -> objects.put(info.ref(), info));
     }
 
     synchronized @Nullable ObjectInfo find(ObjectRef ref) {
@@ -56,11 +58,15 @@ final class ClusterObjects {
     }
 
     /** Is empty if the object does not exist. */
-    synchronized ObjectNode document(ObjectRef ref) {
+    synchronized DocumentView view(ObjectRef ref) {
         ObjectInfo info = find(ref);
         return info == null
-                ? Json.object()
-                : documents.computeIfAbsent(ref, _ -> RenderedYaml.read(info.yaml()));
+                ? DocumentView.NONE
+                : documents.computeIfAbsent(ref, _ -> DocumentViews.of(info));
+    }
+
+    ObjectNode document(ObjectRef ref) {
+        return DocumentViews.json(view(ref).fields());
     }
 
     /** Returns true if this restore has created the object, and has not finished it. */
@@ -72,7 +78,7 @@ final class ClusterObjects {
     boolean isPromoted(ObjectRef stream) {
         ObjectInfo info = find(stream);
         return info != null
-                && !document(stream).path("spec").has("mirror")
+                && !view(stream).isMirror()
                 && RenderedYaml.read(info.json()).path("restoredFrom").asText().equals(tag);
     }
 
@@ -82,7 +88,7 @@ final class ClusterObjects {
     }
 
     private String stagedBy(ObjectRef ref) {
-        return document(ref).path("metadata").path("labels").path(Draft.LABEL).asText();
+        return view(ref).labels().getOrDefault(Draft.LABEL, "");
     }
 
     /** Returns the objects that this restore has not finished. */
@@ -97,11 +103,12 @@ final class ClusterObjects {
         return objects.keySet().stream()
                 .filter(ref -> ref.kind().equals("Issuer") && !ref.equals(issuer.ref()))
                 .filter(ref ->
-                        Stream.of("/spec/issuer", "/spec/audience")
+                        Stream.of(IssuerFields.ISSUER, IssuerFields.AUDIENCE)
                                 .allMatch(field ->
-                                        document(ref)
-                                                .at(field)
-                                                .equals(issuer.document().at(field))))
+                                        view(ref)
+                                                .spec()
+                                                .text(field)
+                                                .equals(issuer.spec().text(field))))
                 .findAny();
     }
 

@@ -1,29 +1,37 @@
 package io.hadron.operations.backup.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.fields.GroupFields;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.CodeRef;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.SourceCheck;
 import io.hadron.core.model.WorkSpec;
-import io.hadron.operations.RenderedYaml;
+import io.hadron.ddl.DocumentView;
+import io.hadron.ddl.SpecView;
+import io.hadron.ddl.WorkField;
+import io.hadron.ddl.WorkFields;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An object to restore.
  *
- * @param document the document that the object has in the end
+ * @param view the document that the object has in the end
  * @param records the records of a stream; null for other kinds, and for a stream that stays empty
  */
 record Draft(
         ObjectRef ref,
-        ObjectNode document,
+        DocumentView view,
         boolean paused,
         @Nullable SavedStream records,
         Branch branch) {
@@ -33,7 +41,7 @@ record Draft(
     }
 
     /** No worker has this label. */
-    private static final String NO_WORKER = "hadron-restoring";
+    private static final WorkField NO_WORKER = WorkFields.WORKERS.entry("hadron-restoring");
 
     /** Marks the objects of an unfinished restore. Its value is the restore's tag. */
     static final String LABEL = "hadron/restoring";
@@ -54,35 +62,36 @@ record Draft(
                     "Connector",
                     "Job");
 
+    /** The kinds without records and progress. */
+    static final List<String> STATELESS = List.of("Namespace", "Role", "Issuer", "Link", "Account");
+
     /**
      * Takes the names from {@code ref}, so that a document changes only the object that was
      * checked.
      */
     static Draft of(ObjectRef ref, SavedDocument saved, @Nullable SavedStream records) {
-        ObjectNode document = RenderedYaml.read(saved.yaml()).put("kind", ref.kind());
-        ObjectNode metadata = document.withObjectProperty("metadata").put("name", ref.name());
-        if (!ref.namespace().isEmpty()) {
-            metadata.put("namespace", ref.namespace());
-        }
-        if (metadata.path("labels") instanceof ObjectNode labels) {
-            labels.remove(LABEL);
-        }
+        DocumentView view =
+                DocumentViews.of(saved.yaml()).named(ref.kind(), ref.namespace(), ref.name());
+        Map<String, String> labels = new TreeMap<>(view.labels());
+        labels.remove(LABEL);
+        SpecView spec = view.spec();
         // The point may have been made during another restore.
-        if (document.path("spec") instanceof ObjectNode spec
-                && spec.remove("restore") != null
-                && spec.path("workers").has(NO_WORKER)) {
-            spec.remove("workers");
+        if (spec.has(WorkFields.RESTORE) && spec.has(NO_WORKER)) {
+            spec = spec.without(WorkFields.WORKERS);
         }
-        // The mirrors of a following source were not of one moment.
-        if (ref.kind().equals("Connector")
-                && document.path("spec") instanceof ObjectNode spec
-                && spec.remove("mirror") != null
-                && spec.has("source")) {
-            spec.withObjectProperty("workers").put(SourceCheck.LABEL, SourceCheck.UNCHECKED);
+        spec = spec.without(WorkFields.RESTORE);
+        if (view.is(Kind.CONNECTOR) && view.isMirror()) {
+            spec = spec.without(WorkFields.MIRROR);
+            // The mirrors of a following source were not of one moment.
+            if (spec.has(WorkFields.SOURCE)) {
+                spec =
+                        spec.with(
+                                WorkFields.WORKERS.entry(SourceCheck.LABEL), SourceCheck.UNCHECKED);
+            }
         }
         return new Draft(
                 ref,
-                document,
+                view.withLabels(labels).withSpec(spec),
                 saved.paused(),
                 records,
                 ref.equals(saved.ref())
@@ -109,54 +118,45 @@ record Draft(
 
     /** Returns true if the object has records or progress, and so is created in a staged form. */
     boolean hasState() {
-        return is("Stream", "Group", "Pipeline", "Schedule") || ownsStreams();
+        return !STATELESS.contains(ref.kind());
     }
 
     boolean isSource() {
-        return is("Connector") && spec().has("source");
+        return is("Connector") && spec().has(WorkFields.SOURCE);
     }
 
-    ObjectNode spec() {
-        return document.withObjectProperty("spec");
+    SpecView spec() {
+        return view.spec();
+    }
+
+    Draft withSpec(SpecView spec) {
+        return new Draft(ref, view.withSpec(spec), paused, records, branch);
+    }
+
+    /** Returns the final document as it is sent. */
+    ObjectNode document() {
+        return DocumentViews.json(view.fields());
     }
 
     /** Returns the stream that a group or pipeline reads, or the stream of a schedule. */
     ObjectRef input() {
-        return new ObjectRef(
-                "Stream",
-                ref.namespace(),
-                spec().path(is("Pipeline") ? "input" : "stream").asText());
-    }
-
-    /** Returns the spec of the job that a sink submits, or else the object's own. */
-    private JsonNode work() {
-        return spec().has("job") ? spec().path("job") : spec();
+        return new ObjectRef("Stream", ref.namespace(), view.input());
     }
 
     /** Returns the streams and the pipeline that a connector or job uses. */
     List<ObjectRef> used() {
-        Stream<ObjectRef> streams =
-                Stream.of(
-                                "/input",
-                                "/output",
-                                "/config/stream",
-                                "/job/output",
-                                "/job/config/stream")
-                        .filter(field ->
-                                !field.endsWith("/config/stream")
-                                        || Set.of("stream", "changes")
-                                                .contains(work().path("source").asText()))
-                        .map(field ->
-                                new ObjectRef(
-                                        "Stream", ref.namespace(), spec().at(field).asText()));
-        ObjectRef pipeline =
-                new ObjectRef(
-                        "Pipeline",
-                        ref.namespace(),
-                        spec().path("stage").asText().replaceFirst("/.*", ""));
-        return Stream.concat(streams, Stream.of(pipeline))
-                .filter(each -> !each.name().isEmpty())
-                .toList();
+        WorkSpec own = view.work();
+        List<ObjectRef> used = new ArrayList<>();
+        Stream.concat(Stream.of(own), Stream.ofNullable(own.job()))
+                .flatMap(work -> Stream.of(work.input(), work.output(), work.reads()))
+                .filter(Objects::nonNull)
+                .distinct()
+                .forEach(name -> used.add(new ObjectRef("Stream", ref.namespace(), name)));
+        String pipeline = own.pipeline();
+        if (pipeline != null) {
+            used.add(new ObjectRef("Pipeline", ref.namespace(), pipeline));
+        }
+        return used;
     }
 
     /** Returns true if a connector names this account, this plugin, or a type of this plugin. */
@@ -164,42 +164,31 @@ record Draft(
         if (!ref.namespace().equals(connector.ref.namespace())) {
             return false;
         }
+        WorkSpec own = connector.view.work();
+        WorkSpec work = Objects.requireNonNullElse(own.job(), own);
         if (is("Account")) {
-            return connector.work().path("account").asText().equals(ref.name());
+            return ref.name().equals(work.account());
         }
-        List<String> types = List.of(spec().path("types").asText().split(",", -1));
-        return WorkSpec.CODE_FIELDS.stream()
-                .filter(connector.work()::has)
-                .anyMatch(field -> {
-                    String code = CodeRef.parse(connector.work().path(field).asText()).name();
-                    return code.equals(ref.name())
-                            || types.contains(
-                                    field.replace(
-                                                    "run",
-                                                    connector.spec().has("job") ? "job" : "stage")
-                                            + ":"
-                                            + code);
-                });
+        List<String> types = List.of(spec().text(WorkFields.TYPES).split(",", -1));
+        for (String field : WorkSpec.CODE_FIELDS) {
+            CodeRef code = work.code(field);
+            String role = field.replace("run", own.job() == null ? "stage" : "job");
+            if (code != null
+                    && (code.name().equals(ref.name())
+                            || types.contains(role + ":" + code.name()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the streams that a group or pipeline writes. */
     List<ObjectRef> outputs() {
         List<ObjectRef> outputs = new ArrayList<>();
-        if (spec().has("deadLetter")) {
-            outputs.add(
-                    new ObjectRef("Stream", ref.namespace(), spec().path("deadLetter").asText()));
+        if (!view.deadLetter().isEmpty()) {
+            outputs.add(new ObjectRef("Stream", ref.namespace(), view.deadLetter()));
         }
-        for (JsonNode stage : spec().path("stages")) {
-            for (JsonNode output : stage.path("outputs")) {
-                if (output.has("stream")) {
-                    outputs.add(
-                            new ObjectRef(
-                                    "Stream",
-                                    output.path("namespace").asText(ref.namespace()),
-                                    output.path("stream").asText()));
-                }
-            }
-        }
+        view.stageOutputs().forEach(name -> outputs.add(stream(name.toString())));
         return outputs;
     }
 
@@ -208,21 +197,19 @@ record Draft(
      */
     ObjectNode staged(String tag) {
         if (!hasState()) {
-            return document;
+            return document();
         }
-        ObjectNode staged = document.deepCopy();
-        staged.withObjectProperty("metadata").putObject("labels").put(LABEL, tag);
-        ObjectNode spec = staged.withObjectProperty("spec");
+        SpecView spec = spec();
         if (is("Stream")) {
-            spec.putObject("mirror").put("restore", tag);
+            spec = spec.cleared(StreamFields.MIRROR).with(StreamFields.MIRROR_RESTORE, tag);
         } else if (is("Group")) {
-            spec.put("mirror", true);
+            spec = spec.with(GroupFields.MIRROR, true);
         } else if (ownsStreams()) {
-            spec.put("restore", tag);
+            spec = spec.with(WorkFields.RESTORE, tag);
         }
         if (is("Connector", "Job")) {
-            spec.putObject("workers").put(NO_WORKER, "unfinished");
+            spec = spec.cleared(WorkFields.WORKERS).with(NO_WORKER, "unfinished");
         }
-        return staged;
+        return DocumentViews.json(view.withLabels(Map.of(LABEL, tag)).withSpec(spec).fields());
     }
 }

@@ -1,8 +1,9 @@
 package io.hadron.operations.backup.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.DurationText;
+import io.hadron.ddl.SpecView;
 import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.operations.backup.format.PointReader;
 import io.hadron.operations.backup.format.SavedStream;
@@ -56,9 +57,7 @@ final class Expiry implements PointReader.Sink {
         List<String> warnings = new ArrayList<>();
         for (Draft draft : drafts) {
             String limit =
-                    draft.records() == null
-                            ? null
-                            : exceeded(draft.records(), draft.spec().path("retention"), now);
+                    draft.records() == null ? null : exceeded(draft.records(), draft.spec(), now);
             if (limit != null) {
                 warnings.add(
                         limit
@@ -70,14 +69,14 @@ final class Expiry implements PointReader.Sink {
         return warnings;
     }
 
-    private @Nullable String exceeded(SavedStream stream, JsonNode retention, Instant now) {
-        String time = retention.path("time").asText();
+    private @Nullable String exceeded(SavedStream stream, SpecView spec, Instant now) {
+        String time = spec.text(StreamFields.RETENTION_TIME);
         if (!time.isEmpty()
                 && oldestMs.getOrDefault(stream.id(), Long.MAX_VALUE)
                         < now.minus(DurationText.parse(time)).toEpochMilli()) {
             return "retention.time " + time;
         }
-        String size = retention.path("size").asText();
+        String size = spec.text(StreamFields.RETENTION_SIZE);
         long largest = sizes(stream).max().orElse(0);
         return !size.isEmpty() && largest > DataSize.parse(size).bytes()
                 ? "retention.size " + size

@@ -1,12 +1,14 @@
 package io.hadron.operations.backup.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.ProgressRow;
+import io.hadron.core.fields.PipelineFields;
+import io.hadron.core.fields.StageFields;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
+import io.hadron.ddl.SpecView;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
@@ -131,10 +133,11 @@ final class Readers {
         }
     }
 
-    private static boolean findsByKey(JsonNode pipeline) {
-        return pipeline.path("unique").asText().equals("key")
-                || pipeline.has("cancelOn")
-                || pipeline.path("stages").findValue("types") != null;
+    private static boolean findsByKey(SpecView pipeline) {
+        return pipeline.is(PipelineFields.UNIQUE, true)
+                || pipeline.has(PipelineFields.CANCEL_ON)
+                || pipeline.items(PipelineFields.STAGES).stream()
+                        .anyMatch(stage -> stage.has(StageFields.AWAIT_TYPES));
     }
 
     /** Returns what the operator must know about a restored object; null = nothing. */

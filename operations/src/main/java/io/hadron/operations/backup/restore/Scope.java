@@ -1,10 +1,15 @@
 package io.hadron.operations.backup.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.fields.GroupFields;
+import io.hadron.core.fields.NamespaceFields;
+import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Owned;
 import io.hadron.ddl.AddressKeys;
+import io.hadron.ddl.SpecView;
+import io.hadron.ddl.WorkField;
+import io.hadron.ddl.WorkFields;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
@@ -108,12 +113,13 @@ final class Scope {
             }
         }
         for (Draft reader : saved("Group", "Pipeline", "Schedule")) {
-            if (reader.spec().remove("mirror") != null && reader.ref().kind().equals("Pipeline")) {
+            if (reader.view().isMirror() && reader.ref().kind().equals("Pipeline")) {
                 warnings.add(
                         reader.ref()
                                 + " followed a link. Its last stages and outputs may repeat with their keys, as after a forced promotion");
             }
-            readers.computeIfAbsent(reader.input(), _ -> new ArrayList<>()).add(reader);
+            readers.computeIfAbsent(reader.input(), _ -> new ArrayList<>())
+                    .add(reader.withSpec(reader.spec().without(GroupFields.MIRROR)));
         }
     }
 
@@ -131,30 +137,32 @@ final class Scope {
     private void addStream(ObjectRef saved, ObjectRef target) {
         SavedStream records = streams.get(saved);
         Draft draft = Draft.of(target, savedOrDefault(saved), records);
-        ObjectNode spec = draft.spec();
-        JsonNode mirror = spec.remove("mirror");
-        if (mirror != null && mirror.has("restore")) {
+        SpecView spec = draft.spec().without(StreamFields.MIRROR);
+        if (draft.spec().has(StreamFields.MIRROR_RESTORE)) {
             warnings.add(
                     saved
                             + " was being restored at this point, so it may lack records and progress. Choose another point with --at");
-        } else if (mirror != null) {
+        } else if (draft.view().isMirror()) {
             warnings.add(
                     saved
                             + " was a mirror. It comes back as an ordinary stream, which copies nothing");
         }
         if (records != null && !records.partitions().isEmpty()) {
-            spec.put("partitions", records.partitions().size());
-            if (!spec.has("maxRecordSize") && records.maxRecordBytes() > 0) {
-                spec.put("maxRecordSize", records.maxRecordBytes());
+            spec = spec.with(StreamFields.PARTITIONS, records.partitions().size());
+            if (!spec.has(StreamFields.MAX_RECORD_SIZE) && records.maxRecordBytes() > 0) {
+                spec =
+                        spec.with(
+                                StreamFields.MAX_RECORD_SIZE,
+                                new DataSize(records.maxRecordBytes()));
             }
         }
         if (options.replicas() != null) {
-            spec.put("replicas", options.replicas());
+            spec = spec.with(StreamFields.REPLICAS, options.replicas());
         }
-        if (options.keepAll() && spec.path("retention") instanceof ObjectNode retention) {
-            retention.remove(List.of("time", "size"));
+        if (options.keepAll()) {
+            spec = spec.without(StreamFields.RETENTION_TIME).without(StreamFields.RETENTION_SIZE);
         }
-        chosen.put(target, draft);
+        chosen.put(target, draft.withSpec(spec));
         ObjectRef namespace = new ObjectRef("Namespace", "", target.namespace());
         if (cluster.find(namespace) == null) {
             chosen.computeIfAbsent(
@@ -232,7 +240,7 @@ final class Scope {
 
     private void addOthers(boolean everything) {
         if (options.streams().isEmpty()) {
-            saved("Namespace", "Role", "Issuer", "Link", "Account").forEach(this::addUnlessPresent);
+            saved(Draft.STATELESS.toArray(String[]::new)).forEach(this::addUnlessPresent);
         }
         if (everything) {
             saved("Plugin").forEach(this::addUnlessPresent);
@@ -267,7 +275,7 @@ final class Scope {
                 .filter(used ->
                         !chosen.containsKey(used)
                                 && (cluster.find(used) == null
-                                        || used.name().equals(work.spec().path("input").asText())))
+                                        || used.name().equals(work.spec().text(WorkFields.INPUT))))
                 .findFirst()
                 .map(used -> "it needs " + used + ", which is not restored")
                 .orElse(null);
@@ -296,12 +304,11 @@ final class Scope {
      */
     Map<String, Draft> quotas(ClusterObjects now) {
         return saved("Namespace").stream()
-                .filter(namespace -> namespace.document().path("spec").has("quota"))
+                .filter(namespace -> namespace.spec().has(NamespaceFields.QUOTA))
                 .filter(namespace ->
                         now.find(namespace.ref()) == null
                                 || (options.as() == null
-                                        && now.document(namespace.ref())
-                                                .equals(namespace.document())))
+                                        && now.view(namespace.ref()).equals(namespace.view())))
                 .collect(
                         Collectors.toMap(
                                 namespace -> namespace.ref().name(), namespace -> namespace));
@@ -319,7 +326,7 @@ final class Scope {
                             + Json.compact(draft.document()));
         } else if (!cluster.isForeign(draft.ref())) {
             chosen.put(draft.ref(), draft);
-        } else if (!cluster.document(draft.ref()).equals(draft.document())) {
+        } else if (!cluster.view(draft.ref()).equals(draft.view())) {
             warnings.add(
                     draft.ref()
                             + " exists and stays as it is. The point has: "
@@ -339,12 +346,11 @@ final class Scope {
     }
 
     private static String withoutKeys(Draft draft) {
-        ObjectNode shown = draft.document().deepCopy();
-        if (shown.path("spec") instanceof ObjectNode spec && spec.has("endpoint")) {
-            spec.put(
-                    "endpoint",
-                    AddressKeys.hide("endpoint", spec.path("endpoint").asText(), false));
+        SpecView spec = draft.spec();
+        WorkField field = WorkFields.ENDPOINT;
+        if (spec.has(field)) {
+            spec = spec.with(field, AddressKeys.hide(field.name(), spec.text(field), false));
         }
-        return Json.compact(shown);
+        return Json.compact(draft.withSpec(spec).document());
     }
 }

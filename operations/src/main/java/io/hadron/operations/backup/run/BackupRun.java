@@ -3,6 +3,7 @@ package io.hadron.operations.backup.run;
 import io.hadron.client.HadronException;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
@@ -229,8 +230,12 @@ public final class BackupRun implements AutoCloseable {
                             + String.join(", ", saved.selection())
                             + ", unlike the point before. A restore takes the newest point unless --at names another.");
         }
+        var views = DocumentViews.sharingTexts();
         saved.documents().stream()
-                .filter(document -> document.yaml().contains(RESTORING))
+                .filter(document ->
+                        views.apply(document.ref(), document.yaml())
+                                .labels()
+                                .containsKey(RESTORING))
                 .findFirst()
                 .ifPresent(document ->
                         call.say(

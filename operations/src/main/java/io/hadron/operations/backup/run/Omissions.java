@@ -2,13 +2,18 @@ package io.hadron.operations.backup.run;
 
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.admin.BackupSurvey;
+import io.hadron.core.fields.FieldPath;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.ddl.AddressKeys;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.SourceFile;
-import io.hadron.operations.RenderedYaml;
+import io.hadron.ddl.SpecView;
+import io.hadron.ddl.WorkField;
+import io.hadron.ddl.WorkFields;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.backup.format.Attachment;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Coverage;
@@ -60,16 +65,7 @@ final class Omissions {
         add(
                 "the keys in the addresses",
                 matching(document ->
-                        is(document, "Account", "Connector", "Job")
-                                && Stream.of(
-                                                "/spec/endpoint",
-                                                "/spec/config/path",
-                                                "/spec/job/config/path")
-                                        .anyMatch(field ->
-                                                RenderedYaml.read(document.yaml())
-                                                        .at(field)
-                                                        .asText()
-                                                        .contains(AddressKeys.MASK))),
+                        is(document, "Account", "Connector", "Job") && hasHiddenKey(document)),
                 "they need consume on all streams of their namespace");
         texts.forEach(text -> say.accept("warning: the point lacks " + text + "."));
         if (!unread.isEmpty()) {
@@ -101,11 +97,11 @@ final class Omissions {
         add("the due times", matching(document -> is(document, "Schedule")), why);
         add(
                 "the progress",
-                matching(document -> is(document, "Connector") && has(document, "source")),
+                matching(document -> is(document, "Connector") && has(document, WorkFields.SOURCE)),
                 why);
         add(
                 "the ids of the deleted records",
-                matching(document -> is(document, "Stream") && has(document, "dedupe")),
+                matching(document -> is(document, "Stream") && has(document, StreamFields.DEDUPE)),
                 why);
     }
 
@@ -137,8 +133,15 @@ final class Omissions {
         return List.of(kinds).contains(document.ref().kind());
     }
 
-    private static boolean has(SavedDocument document, String field) {
-        return RenderedYaml.read(document.yaml()).path("spec").has(field);
+    private static boolean has(SavedDocument document, FieldPath field) {
+        return DocumentViews.of(document.yaml()).spec().has(field);
+    }
+
+    private static boolean hasHiddenKey(SavedDocument document) {
+        SpecView spec = DocumentViews.of(document.yaml()).spec();
+        WorkField path = WorkFields.CONFIG.entry("path");
+        return Stream.of(WorkFields.ENDPOINT, path, path.in(WorkFields.JOB))
+                .anyMatch(field -> spec.text(field).contains(AddressKeys.MASK));
     }
 
     private void add(String part, Collection<?> owners, String why) {

@@ -3,7 +3,7 @@ package io.hadron.operations.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.operations.RenderedYaml;
+import io.hadron.operations.DocumentViews;
 import org.junit.jupiter.api.Test;
 
 class DraftTest {
@@ -36,7 +36,7 @@ class DraftTest {
     private static Draft draft(String kind, String name, String spec) {
         return new Draft(
                 new ObjectRef(kind, "shop", name),
-                RenderedYaml.read("spec:\n" + spec.indent(2)),
+                DocumentViews.of("spec:\n" + spec.indent(2)).named(kind, "shop", name),
                 false,
                 null,
                 Draft.Branch.NONE);
