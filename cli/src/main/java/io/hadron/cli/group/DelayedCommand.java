@@ -1,11 +1,12 @@
 package io.hadron.cli.group;
 
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.group.DelayedRow;
 import io.hadron.operations.group.GroupOperations;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,12 +18,12 @@ import picocli.CommandLine.Parameters;
 @Command(name = "delayed", description = "List the delayed messages of a group, or cancel one.")
 final class DelayedCommand extends CliCommand {
     private static final Pattern PLACE = Pattern.compile("([0-9]{1,5})/([0-9]{1,18})");
-    private static final Table TABLE =
-            new Table(
-                    Column.number("PARTITION", "partition"),
-                    Column.number("OFFSET", "offset"),
-                    Column.text("DUE", "due"),
-                    Column.millis("IN", "dueInMs"));
+    private static final Table<DelayedRow> TABLE =
+            new Table<>(
+                    Column.number("PARTITION", DelayedRow::partition),
+                    Column.number("OFFSET", DelayedRow::offset),
+                    Column.text("DUE", DelayedRow::due),
+                    Column.millis("IN", DelayedRow::dueInMs));
 
     @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
     private String group = "";
@@ -61,6 +62,6 @@ final class DelayedCommand extends CliCommand {
         session.output()
                 .object(
                         GroupOperations.cancelDelayed(session, name, partition, offset),
-                        node -> "Cancelled " + place + " for group " + name + ".\n");
+                        _ -> "Cancelled " + place + " for group " + name + ".\n");
     }
 }

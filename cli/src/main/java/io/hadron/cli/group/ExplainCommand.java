@@ -46,11 +46,7 @@ public final class ExplainCommand extends CliCommand {
         session.output()
                 .object(
                         GroupOperations.explain(session, full, stream, partition, offset),
-                        node ->
-                                node.path("reason").asText()
-                                        + ": "
-                                        + node.path("text").asText()
-                                        + "\n");
+                        found -> found.reason() + ": " + found.text() + "\n");
         return ExitCode.OK;
     }
 }

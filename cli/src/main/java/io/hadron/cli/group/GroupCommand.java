@@ -1,19 +1,24 @@
 package io.hadron.cli.group;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.client.StartAt;
 import io.hadron.core.model.KafkaGroupName;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
+import io.hadron.operations.group.DeletedGroup;
+import io.hadron.operations.group.GroupDetails;
+import io.hadron.operations.group.GroupFigures;
 import io.hadron.operations.group.GroupOperations;
+import io.hadron.operations.group.GroupRow;
 import io.hadron.operations.group.KafkaGroups;
+import io.hadron.operations.group.MovedGroup;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,29 +41,31 @@ import picocli.CommandLine.Parameters;
 public final class GroupCommand {
     private static final String ANY_GROUP = "[NAMESPACE/]NAME, or kafka:ID";
 
-    private static int print(Session session, Report<ObjectNode> group) {
-        session.output()
-                .object(
-                        group.json(),
-                        group.json().has("kafka") ? KafkaGroupText::of : GroupText::of);
+    private static int print(Session session, Report<GroupDetails> group) {
+        return print(session, group, Function.identity());
+    }
+
+    private static <T> int print(
+            Session session, Report<T> report, Function<T, GroupDetails> group) {
+        session.output().object(report.json(), group.andThen(GroupText::of));
         session.output().flush();
-        return session.finish(group);
+        return session.finish(report);
     }
 
     @Command(name = "list", aliases = "ls", description = "List consumer groups.")
     static final class ListGroups extends CliCommand {
-        private static final Table TABLE =
-                new Table(
-                        Column.text("NAMESPACE", "namespace"),
-                        Column.text("GROUP", "name"),
-                        Column.text("STREAM", "stream"),
-                        Column.flag("PAUSED", "paused"),
-                        GroupText.total("MEMBERS", "members", GroupText::count),
-                        GroupText.total("OUTSTANDING", "outstanding", GroupText::count),
-                        GroupText.total("IN FLIGHT", "inFlight", GroupText::count),
-                        GroupText.total("LAG", "lag", GroupText::count),
-                        GroupText.total("LAG TIME", "lagMs", v -> Figures.age(v.asLong())),
-                        Column.text("DEAD LETTERS TO", "deadLetter"));
+        private static final Table<GroupRow> TABLE =
+                new Table<>(
+                        Column.text("NAMESPACE", GroupRow::namespace),
+                        Column.text("GROUP", GroupRow::name),
+                        Column.text("STREAM", GroupRow::stream),
+                        Column.flag("PAUSED", GroupRow::paused),
+                        GroupText.total("MEMBERS", GroupFigures::members, Figures::count),
+                        GroupText.total("OUTSTANDING", GroupFigures::outstanding, Figures::count),
+                        GroupText.total("IN FLIGHT", GroupFigures::inFlight, Figures::count),
+                        GroupText.total("LAG", GroupFigures::lag, Figures::count),
+                        GroupText.total("LAG TIME", GroupFigures::lagMs, Figures::age),
+                        Column.text("DEAD LETTERS TO", GroupRow::deadLetter));
 
         @Override
         protected int run(Session session) {
@@ -71,7 +78,7 @@ public final class GroupCommand {
         @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
         private String group = "";
 
-        abstract Report<ObjectNode> act(Session session, String name);
+        abstract Report<GroupDetails> act(Session session, String name);
 
         @Override
         protected int run(Session session) {
@@ -98,7 +105,7 @@ public final class GroupCommand {
     @Command(name = "pause", description = "Stop deliveries to a group until it is resumed.")
     static final class Pause extends OneGroup {
         @Override
-        Report<ObjectNode> act(Session session, String name) {
+        Report<GroupDetails> act(Session session, String name) {
             return GroupOperations.pause(session, name);
         }
     }
@@ -106,7 +113,7 @@ public final class GroupCommand {
     @Command(name = "resume", description = "Resume deliveries after a pause.")
     static final class Resume extends OneGroup {
         @Override
-        Report<ObjectNode> act(Session session, String name) {
+        Report<GroupDetails> act(Session session, String name) {
             return GroupOperations.resume(session, name);
         }
     }
@@ -154,13 +161,15 @@ public final class GroupCommand {
                 return print(
                         session,
                         KafkaGroups.seek(
-                                session, kafka, KafkaGroups.move(kafka, start, stream, partition)));
+                                session, kafka, KafkaGroups.move(kafka, start, stream, partition)),
+                        MovedGroup::group);
             }
             KafkaGroups.requireNoStream(stream);
             return print(
                     session,
                     GroupOperations.seek(
-                            session, session.group(group), start, partition, dropDelayed));
+                            session, session.group(group), start, partition, dropDelayed),
+                    MovedGroup::group);
         }
     }
 
@@ -190,12 +199,12 @@ public final class GroupCommand {
             String name = kafka == null ? session.group(group) : kafka.toString();
             String question = "Delete the group " + name + " and its position?";
             Runnable confirm = () -> Confirmation.ask(session, yes, question);
-            ObjectNode node =
+            DeletedGroup deleted =
                     kafka == null
                             ? GroupOperations.delete(
                                     session, session.names().ref("Group", name), takeOver, confirm)
                             : KafkaGroups.delete(session, kafka, confirm);
-            session.output().object(node, n -> "Deleted group " + name + ".\n");
+            session.output().object(deleted, _ -> "Deleted group " + name + ".\n");
             return ExitCode.OK;
         }
     }

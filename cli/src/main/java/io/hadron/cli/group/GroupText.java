@@ -1,49 +1,55 @@
 package io.hadron.cli.group;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
-import java.util.ArrayList;
+import io.hadron.operations.group.GroupDetails;
+import io.hadron.operations.group.GroupFigures;
+import io.hadron.operations.group.GroupPartition;
+import io.hadron.operations.group.GroupRow;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Consumer groups as text for people. */
 public final class GroupText {
-    private static final Table PARTITIONS =
-            new Table(
-                    Column.number("PARTITION", "partition"),
-                    Column.number("HEAD", "head"),
-                    Column.number("END", "committedEnd"),
-                    Column.number("OUTSTANDING", "outstanding"),
-                    Column.number("IN FLIGHT", "inFlight"),
-                    Column.number("WAITING", "waiting"),
-                    Column.number("LAG", "lag"),
-                    Column.millis("LAG TIME", "lagMs"),
-                    Column.number("ACKED", "acked"),
-                    Column.number("REDELIVERED", "redelivered"),
-                    Column.number("DEAD", "deadLettered"),
-                    new Column("MEMBERS", row -> members(row.path("members")), false));
+    private static final Table<GroupPartition> PARTITIONS =
+            new Table<>(
+                    Column.number("PARTITION", GroupPartition::partition),
+                    Column.number("HEAD", GroupPartition::head),
+                    Column.number("END", GroupPartition::committedEnd),
+                    Column.number("OUTSTANDING", GroupPartition::outstanding),
+                    Column.number("IN FLIGHT", GroupPartition::inFlight),
+                    Column.number("WAITING", GroupPartition::waiting),
+                    Column.number("LAG", GroupPartition::lag),
+                    Column.millis("LAG TIME", GroupPartition::lagMs),
+                    Column.number("ACKED", GroupPartition::acked),
+                    Column.number("REDELIVERED", GroupPartition::redelivered),
+                    Column.number("DEAD", GroupPartition::deadLettered),
+                    new Column<>("MEMBERS", GroupText::members, false));
 
     private GroupText() {}
 
     /** Describes a group with its partitions. */
-    public static String of(JsonNode group) {
-        String deadLetter = group.path("deadLetter").asText();
-        List<JsonNode> rows = new ArrayList<>();
-        group.path("partitions").forEach(rows::add);
+    public static String of(GroupDetails group) {
+        if (group.kafka() != null) {
+            return KafkaGroupText.of(group, group.kafka());
+        }
+        String deadLetter = group.deadLetter();
+        List<GroupPartition> rows = group.partitions();
         return "Group "
-                + group.path("namespace").asText()
+                + group.namespace()
                 + "/"
-                + group.path("name").asText()
+                + group.name()
                 + " on "
-                + group.path("stream").asText()
-                + (group.path("paused").asBoolean() ? ", PAUSED" : "")
-                + (group.path("mirror").asBoolean() ? ", follows the source" : "")
+                + group.stream()
+                + (group.paused() ? ", PAUSED" : "")
+                + (group.mirror() ? ", follows the source" : "")
                 + "\n  lag: "
-                + lag(group)
+                + lag(group.figures())
                 + "\n  dead letters: "
                 + (deadLetter.isEmpty() ? "none kept" : "to " + deadLetter)
                 + stuck(rows)
@@ -54,41 +60,45 @@ public final class GroupText {
     }
 
     /** Creates a column for a sum. Marks the sum as a lower bound if partitions are missing. */
-    static Column total(String title, String field, Function<JsonNode, String> value) {
-        return new Column(
+    static Column<GroupRow> total(
+            String title,
+            Function<GroupFigures, @Nullable Long> figure,
+            LongFunction<String> format) {
+        return new Column<>(
                 title,
-                row ->
-                        row.path(field).isNull()
-                                ? "?"
-                                : (row.path("complete").asBoolean() ? "" : ">= ")
-                                        + value.apply(row.path(field)),
+                row -> {
+                    Long sum = figure.apply(row.figures());
+                    return sum == null
+                            ? "?"
+                            : (row.figures().complete() ? "" : ">= ") + format.apply(sum);
+                },
                 true);
     }
 
-    static String count(JsonNode number) {
-        return Figures.count(number.asLong());
+    private static long orZero(@Nullable Long figure) {
+        return figure == null ? 0 : figure;
     }
 
-    static String lag(JsonNode group) {
-        if (group.path("lag").isNull()) {
+    static String lag(GroupFigures group) {
+        if (group.lag() == null) {
             return "unknown, no partition answers";
         }
-        return (group.path("complete").asBoolean() ? "" : "at least ")
-                + Figures.count(group.path("lag").asLong())
+        return (group.complete() ? "" : "at least ")
+                + Figures.count(group.lag())
                 + " messages, "
-                + Figures.age(group.path("lagMs").asLong());
+                + Figures.age(orZero(group.lagMs()));
     }
 
     /** Returns the reasons why dead letters are not copied; empty = none are waiting. */
-    private static String stuck(List<JsonNode> partitions) {
+    private static String stuck(List<GroupPartition> partitions) {
         StringBuilder text = new StringBuilder();
-        for (JsonNode partition : partitions) {
-            String problem = partition.path("deadLetterProblem").asText();
+        for (GroupPartition partition : partitions) {
+            String problem = partition.deadLetterProblem();
             if (!problem.isEmpty()) {
                 text.append("\n    ")
-                        .append(Figures.count(partition.path("deadLettering").asLong()))
+                        .append(Figures.count(partition.deadLettering()))
                         .append(" of partition ")
-                        .append(partition.path("partition").asInt())
+                        .append(partition.partition())
                         .append(" wait: ")
                         .append(problem);
             }
@@ -96,52 +106,51 @@ public final class GroupText {
         return text.toString();
     }
 
-    private static String heldBack(JsonNode group) {
+    private static String heldBack(GroupDetails group) {
         StringBuilder text = new StringBuilder();
-        if (group.path("delayed").asLong() > 0) {
+        if (orZero(group.figures().delayed()) > 0) {
             text.append("\n  delayed: ")
-                    .append(count(group.path("delayed")))
+                    .append(Figures.count(orZero(group.figures().delayed())))
                     .append(" messages; hadron group delayed lists them");
         }
-        if (group.path("behindKey").asLong() > 0) {
+        if (orZero(group.figures().behindKey()) > 0) {
             text.append("\n  behind their key: ")
-                    .append(count(group.path("behindKey")))
+                    .append(Figures.count(orZero(group.figures().behindKey())))
                     .append(" messages");
         }
-        for (JsonNode partition : group.path("partitions")) {
-            for (JsonNode key : partition.path("blockedKeys")) {
+        for (GroupPartition partition : group.partitions()) {
+            for (GroupPartition.BlockedKey key : partition.blockedKeys()) {
                 text.append(
                         "\n    key %s: %s waiting since %s for %s/%s (%s)"
                                 .formatted(
-                                        key.path("key").asText(),
-                                        count(key.path("behind")),
-                                        key.path("since").asText(),
-                                        partition.path("partition").asText(),
-                                        key.path("offset").asText(),
-                                        key.path("state").asText()));
+                                        key.key(),
+                                        Figures.count(key.behind()),
+                                        key.since(),
+                                        partition.partition(),
+                                        key.offset(),
+                                        key.state()));
             }
         }
         return text.toString();
     }
 
-    private static String transactions(JsonNode group) {
+    private static String transactions(GroupDetails group) {
         Set<String> ids = new LinkedHashSet<>();
-        for (JsonNode partition : group.path("partitions")) {
-            partition.path("transactions").forEach(id -> ids.add(id.asText()));
+        for (GroupPartition partition : group.partitions()) {
+            ids.addAll(partition.transactions());
         }
         return ids.isEmpty()
                 ? ""
                 : "\n  transactions: "
-                        + count(group.path("undecided"))
+                        + Figures.count(orZero(group.figures().undecided()))
                         + " undecided and "
-                        + count(group.path("locked"))
+                        + Figures.count(orZero(group.figures().locked()))
                         + " locked messages wait for "
                         + String.join(", ", ids);
     }
 
-    static String members(JsonNode members) {
-        List<String> names = new ArrayList<>();
-        members.forEach(member -> names.add(member.path("name").asText()));
+    static String members(GroupPartition partition) {
+        List<String> names = partition.members().stream().map(GroupPartition.Member::name).toList();
         return names.isEmpty() ? "-" : String.join(", ", names);
     }
 }

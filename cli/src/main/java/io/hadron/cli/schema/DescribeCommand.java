@@ -17,6 +17,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.connector.AccountStatus;
 import io.hadron.operations.connector.ConnectorRow;
+import io.hadron.operations.group.GroupDetails;
 import io.hadron.operations.job.JobRow;
 import io.hadron.operations.pipeline.PipelineStatus;
 import io.hadron.operations.schema.ObjectOperations;
@@ -79,7 +80,7 @@ public final class DescribeCommand extends CliCommand {
         fields(out, node.path("spec"), "");
         JsonNode status = node.path("status");
         if (node.path("kind").asText().equals("Group")) {
-            out.append('\n').append(GroupText.of(status));
+            return out.toString();
 
         } else if (node.path("kind").asText().equals("Schedule")) {
             out.append('\n').append(ScheduleText.of(status));
@@ -97,6 +98,7 @@ public final class DescribeCommand extends CliCommand {
 
     private static String statusText(Object status) {
         return switch (status) {
+            case GroupDetails group -> "\n" + GroupText.of(group);
             case PipelineStatus pipeline -> "\n" + PipelineText.of(pipeline);
             case ConnectorRow connector -> "\n" + ConnectorText.of(connector);
             case JobRow job -> "\n" + JobText.of(job);

@@ -1,18 +1,16 @@
 package io.hadron.operations.group;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.DelayedMessage;
-import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.admin.SeekOptions;
 import io.hadron.client.admin.SeekResult;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.ExplainedMessage;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
@@ -27,7 +25,7 @@ public final class GroupOperations {
     private GroupOperations() {}
 
     /** Lists the groups of a namespace; empty = all. */
-    public static Report<List<ObjectNode>> list(Call call, String namespace) {
+    public static Report<List<GroupRow>> list(Call call, String namespace) {
         List<GroupInfo> groups = call.admin().groups(namespace);
         return KafkaGroups.addTo(
                 report(
@@ -39,7 +37,7 @@ public final class GroupOperations {
     }
 
     /** Lists the groups of a stream. */
-    public static Report<List<ObjectNode>> listOf(Call call, ObjectRef stream) {
+    public static Report<List<GroupRow>> listOf(Call call, ObjectRef stream) {
         List<GroupInfo> all = call.admin().groups(stream.namespace());
         List<GroupInfo> own =
                 all.stream().filter(group -> group.stream().equals(stream.name())).toList();
@@ -50,12 +48,13 @@ public final class GroupOperations {
     }
 
     /** The group of a redrive has no consumer that could lag. */
-    private static ObjectNode row(GroupInfo group, List<GroupInfo> all) {
-        ObjectNode row = GroupJson.brief(group);
-        return LetterOwner.isMemory(group, all) ? row.put("lag", 0).put("lagMs", 0) : row;
+    private static GroupRow row(GroupInfo group, List<GroupInfo> all) {
+        GroupFigures figures = GroupFigures.of(group);
+        return GroupRow.of(
+                group, LetterOwner.isMemory(group, all) ? figures.withoutLag() : figures);
     }
 
-    public static Report<ObjectNode> describe(Call call, String name) {
+    public static Report<GroupDetails> describe(Call call, String name) {
         GroupInfo group = call.admin().group(name);
         long missed =
                 group.partitions().stream().anyMatch(part -> part.totals().skipped() > 0)
@@ -71,18 +70,18 @@ public final class GroupOperations {
                                 + " --to first");
     }
 
-    public static Report<ObjectNode> pause(Call call, String name) {
+    public static Report<GroupDetails> pause(Call call, String name) {
         GroupInfo paused = call.admin().pause(name);
         call.say("Members still process the messages that they hold, up to their maxInFlight.");
         return report(paused);
     }
 
-    public static Report<ObjectNode> resume(Call call, String name) {
+    public static Report<GroupDetails> resume(Call call, String name) {
         return report(call.admin().resume(name));
     }
 
     /** Moves a group in one partition; null = in all. */
-    public static Report<ObjectNode> seek(
+    public static Report<MovedGroup> seek(
             Call call,
             String name,
             StartAt start,
@@ -95,8 +94,9 @@ public final class GroupOperations {
                                 name,
                                 start,
                                 new SeekOptions(partition == null ? -1 : partition, dropDelayed));
-        ObjectNode node = GroupJson.of(result.group()).put("keptDelayed", result.keptDelayed());
-        result.warnings().forEach(node.putArray("warnings")::add);
+        MovedGroup moved =
+                new MovedGroup(
+                        GroupDetails.of(result.group()), result.keptDelayed(), result.warnings());
         List<String> notes = new ArrayList<>();
         result.warnings().forEach(warning -> notes.add("warning: " + warning));
         if (result.keptDelayed() > 0) {
@@ -104,16 +104,16 @@ public final class GroupOperations {
                     result.keptDelayed()
                             + " delayed messages before the new position still come when they are due; --drop-delayed skips them too");
         }
-        return report(node, notes, List.of(result.group()));
+        return report(moved, notes, List.of(result.group()));
     }
 
     /** Tells the lag that {@link #seek} would leave, and changes nothing. */
-    public static Report<ObjectNode> previewSeek(
+    public static Report<SeekPreview> previewSeek(
             Call call, String name, StartAt start, @Nullable Integer partition) {
         GroupInfo group = checkSeek(call, name, start, partition);
         List<PartitionOffsets> targets =
                 call.admin().offsets(group.namespace() + "/" + group.stream(), start);
-        ArrayNode rows = Json.array();
+        List<SeekPreview.Move> rows = new ArrayList<>();
         long total = 0;
         for (GroupInfo.Partition now : group.partitions()) {
             PartitionOffsets target = targets.get(now.index());
@@ -127,16 +127,11 @@ public final class GroupOperations {
             }
             long newLag = moves ? target.records() : now.lag();
             total += newLag;
-            rows.addObject()
-                    .put("partition", now.index())
-                    .put("head", now.offsets().head())
-                    .put("offset", moves ? target.offset() : now.offsets().head())
-                    .put("lag", now.lag())
-                    .put("newLag", newLag);
+            long head = now.offsets().head();
+            long offset = moves ? target.offset() : head;
+            rows.add(new SeekPreview.Move(now.index(), head, offset, now.lag(), newLag, null));
         }
-        ObjectNode preview =
-                Json.object().put("lag", group.lag()).put("newLag", total).set("partitions", rows);
-        return report(preview, List.of(), List.of(group));
+        return report(new SeekPreview(group.lag(), total, rows), List.of(), List.of(group));
     }
 
     private static GroupInfo checkSeek(
@@ -158,52 +153,52 @@ public final class GroupOperations {
      *
      * @param confirm runs if the group exists, and throws to keep it
      */
-    public static ObjectNode delete(Call call, ObjectRef ref, boolean takeOver, Runnable confirm) {
+    public static DeletedGroup delete(
+            Call call, ObjectRef ref, boolean takeOver, Runnable confirm) {
         call.admin().group(ref.namespace() + "/" + ref.name());
         confirm.run();
         call.admin().delete(List.of(ref), true, takeOver).changes().stream()
                 .flatMap(change -> change.warnings().stream())
                 .forEach(warning -> call.say("warning: " + warning));
-        return Json.object().put("object", ref.toString()).put("deleted", true);
+        return new DeletedGroup(ref.toString(), true);
     }
 
-    public static Report<List<ObjectNode>> delayed(Call call, String name, int limit) {
+    public static Report<List<DelayedRow>> delayed(Call call, String name, int limit) {
         if (limit < 1 || limit == Integer.MAX_VALUE) {
             throw OperationFailure.usage(
                     "--limit " + limit + " is out of range", "for instance --limit 100");
         }
         List<DelayedMessage> found = call.admin().delayed(name, limit + 1);
-        return Report.of(found.stream().limit(limit).map(GroupJson::delayed).toList())
+        return Report.of(found.stream().limit(limit).map(DelayedRow::of).toList())
                 .withNoteIf(found.size() > limit, "More messages are delayed; --limit shows them.");
     }
 
-    public static ObjectNode cancelDelayed(Call call, String name, int partition, long offset) {
+    public static CancelledMessage cancelDelayed(
+            Call call, String name, int partition, long offset) {
         call.admin().cancelDelayed(name, partition, offset);
-        return Json.object()
-                .put("group", name)
-                .put("partition", partition)
-                .put("offset", offset)
-                .put("cancelled", true);
+        return new CancelledMessage(name, partition, offset, true);
     }
 
     /** Explains the state of a message in a group. */
-    public static ObjectNode explain(
+    public static MessageExplanation explain(
             Call call, String name, String stream, int partition, long offset) {
-        Explanation explanation =
-                call.admin()
+        ExplainedMessage found =
+                ClientTools.of(call.admin())
+                        .causes()
                         .explain(stream, partition, offset, name.substring(name.indexOf('/') + 1));
-        return Json.object()
-                .put("stream", stream)
-                .put("partition", partition)
-                .put("offset", offset)
-                .put("group", name)
-                .put("reason", explanation.reason())
-                .put("text", explanation.text())
-                .setAll(GroupJson.obstacle(explanation));
+        return new MessageExplanation(
+                stream,
+                partition,
+                offset,
+                name,
+                found.reason(),
+                found.text(),
+                found.blockedBy(),
+                found.transaction());
     }
 
-    private static Report<ObjectNode> report(GroupInfo group) {
-        return report(GroupJson.of(group), List.of(), List.of(group));
+    private static Report<GroupDetails> report(GroupInfo group) {
+        return report(GroupDetails.of(group), List.of(), List.of(group));
     }
 
     /** Adds a warning for each partition that did not answer. */

@@ -1,6 +1,5 @@
 package io.hadron.operations.group;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.KafkaGroupAdmin;
 import io.hadron.client.admin.KafkaGroupInfo;
@@ -9,7 +8,6 @@ import io.hadron.core.model.KafkaGroupName;
 import io.hadron.core.model.Names;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
@@ -23,15 +21,15 @@ public final class KafkaGroups {
     private KafkaGroups() {}
 
     /** Adds Kafka's groups of a namespace to the rows of the native groups. */
-    static Report<List<ObjectNode>> addTo(
-            Report<List<ObjectNode>> natives, Call call, String namespace) {
+    static Report<List<GroupRow>> addTo(
+            Report<List<GroupRow>> natives, Call call, String namespace) {
         KafkaGroupAdmin.Listing listing = call.admin().kafkaGroups().list(namespace);
         return joined(natives, listing.groups(), listing.problems());
     }
 
     /** Adds Kafka's groups of a stream, which may be in any namespace. */
-    static Report<List<ObjectNode>> addTo(
-            Report<List<ObjectNode>> natives, Call call, ObjectRef stream) {
+    static Report<List<GroupRow>> addTo(
+            Report<List<GroupRow>> natives, Call call, ObjectRef stream) {
         KafkaGroupAdmin.Listing listing = call.admin().kafkaGroups().list("");
         String name = stream.namespace() + "/" + stream.name();
         List<KafkaGroupInfo> readers = new ArrayList<>();
@@ -51,23 +49,23 @@ public final class KafkaGroups {
         return joined(natives, readers, listing.problems());
     }
 
-    private static Report<List<ObjectNode>> joined(
-            Report<List<ObjectNode>> natives, List<KafkaGroupInfo> groups, List<String> problems) {
-        List<ObjectNode> rows = new ArrayList<>(natives.json());
+    private static Report<List<GroupRow>> joined(
+            Report<List<GroupRow>> natives, List<KafkaGroupInfo> groups, List<String> problems) {
+        List<GroupRow> rows = new ArrayList<>(natives.json());
         List<String> notes = new ArrayList<>(natives.notes());
         problems.forEach(problem ->
                 notes.add("warning: groups of Kafka's clients may be missing: " + problem));
         for (KafkaGroupInfo group : groups) {
-            rows.addAll(KafkaGroupJson.rows(group));
+            rows.addAll(KafkaGroupAnswers.rows(group));
             notes.addAll(warnings(group));
         }
         return new Report<>(rows, notes, natives.shortfall(), natives.failure())
                 .withShortfallIf(notes.size() > natives.notes().size(), FailureKind.UNAVAILABLE);
     }
 
-    public static Report<ObjectNode> describe(Call call, KafkaGroupName name) {
+    public static Report<GroupDetails> describe(Call call, KafkaGroupName name) {
         KafkaGroupInfo group = call.admin().kafkaGroups().describe(name.id());
-        return report(KafkaGroupJson.of(group), group);
+        return report(KafkaGroupAnswers.of(group), group);
     }
 
     /**
@@ -102,35 +100,31 @@ public final class KafkaGroups {
         }
     }
 
-    public static Report<ObjectNode> seek(
+    public static Report<MovedGroup> seek(
             Call call, KafkaGroupName name, KafkaGroupAdmin.Move move) {
         KafkaGroupInfo group = call.admin().kafkaGroups().seek(name.id(), move);
-        return report(
-                KafkaGroupJson.of(group)
-                        .put("keptDelayed", 0)
-                        .<ObjectNode>set("warnings", Json.array()),
-                group);
+        return report(new MovedGroup(KafkaGroupAnswers.of(group), 0, List.of()), group);
     }
 
     /** Tells the lag that {@link #seek} would leave, and changes nothing. */
-    public static Report<ObjectNode> previewSeek(
+    public static Report<SeekPreview> previewSeek(
             Call call, KafkaGroupName name, KafkaGroupAdmin.Move move) {
         KafkaGroupAdmin admin = call.admin().kafkaGroups();
         KafkaGroupInfo moved = admin.previewSeek(name.id(), move);
-        return report(KafkaGroupJson.preview(admin.describe(name.id()), moved), moved);
+        return report(KafkaGroupAnswers.preview(admin.describe(name.id()), moved), moved);
     }
 
     /**
      * @param confirm runs if the group exists, and throws to keep it
      */
-    public static ObjectNode delete(Call call, KafkaGroupName name, Runnable confirm) {
+    public static DeletedGroup delete(Call call, KafkaGroupName name, Runnable confirm) {
         call.admin().kafkaGroups().describe(name.id());
         confirm.run();
         call.admin().kafkaGroups().delete(name.id());
-        return Json.object().put("object", "Group/" + name.qualified()).put("deleted", true);
+        return new DeletedGroup("Group/" + name.qualified(), true);
     }
 
-    private static Report<ObjectNode> report(ObjectNode json, KafkaGroupInfo group) {
+    private static <T> Report<T> report(T json, KafkaGroupInfo group) {
         List<String> warnings = warnings(group);
         return Report.of(json, warnings)
                 .withShortfallIf(!warnings.isEmpty(), FailureKind.UNAVAILABLE);
@@ -139,12 +133,12 @@ public final class KafkaGroups {
     private static List<String> warnings(KafkaGroupInfo group) {
         String name = Names.quoted(new KafkaGroupName(group.id()).toString());
         return group.positions().stream()
-                .filter(at -> !KafkaGroupJson.isAnswered(at))
+                .filter(at -> !KafkaGroupAnswers.isAnswered(at))
                 .map(at ->
                         "warning: group "
                                 + name
                                 + ": no answer for "
-                                + KafkaGroupJson.place(at)
+                                + KafkaGroupAnswers.place(at)
                                 + ": "
                                 + at.lag().problem())
                 .toList();

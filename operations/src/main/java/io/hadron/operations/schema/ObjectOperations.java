@@ -12,7 +12,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.Suggestions;
 import io.hadron.operations.connector.AccountStatus;
 import io.hadron.operations.connector.ConnectorOperations;
-import io.hadron.operations.group.GroupJson;
+import io.hadron.operations.group.GroupDetails;
 import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.pipeline.PipelineStatus;
 import io.hadron.operations.work.Documents;
@@ -72,8 +72,9 @@ public final class ObjectOperations {
         ObjectDescription description = call.admin().describe(ref);
         ObjectNode node = ObjectJson.of(description.object());
         if (ref.kind().equals("Group")) {
-            node.set(
-                    "status", GroupJson.of(call.admin().group(ref.namespace() + "/" + ref.name())));
+            var status = GroupDetails.of(call.admin().group(ref.namespace() + "/" + ref.name()));
+            typed.accept(status);
+            node.set("status", Json.tree(status));
         } else if (ref.kind().equals("Pipeline")) {
             var status =
                     PipelineStatus.of(

@@ -151,14 +151,12 @@ class FindingsTest {
             assertThat(
                             GroupOperations.explain(
                                             call, "default/keyed", "default/dead", 0, second)
-                                    .path("blockedBy")
-                                    .asLong())
+                                    .blockedBy())
                     .isEqualTo(second - 1);
             assertThat(
                             GroupOperations.explain(
                                             call, "default/keyed", "default/dead", 0, second + 1)
-                                    .path("transaction")
-                                    .asText())
+                                    .transaction())
                     .isEqualTo(hadron.admin().transactions().transactions().getFirst().id());
         }
     }

@@ -25,9 +25,9 @@ class GroupOperationsTest {
             assertThat(next.settle(next.take(call.timeout()), new Verdict.Ack()))
                     .isEqualTo("default/orders/0/" + first + " is acked.");
         }
-        assertThat(GroupOperations.describe(call, BILLING).json().path("lag").asInt()).isEqualTo(1);
+        assertThat(GroupOperations.describe(call, BILLING).json().figures().lag()).isEqualTo(1);
         var moved = GroupOperations.seek(call, BILLING, StartAt.first(), null, false);
-        assertThat(moved.json().path("lag").asInt()).isGreaterThan(1);
+        assertThat(moved.json().group().figures().lag()).isGreaterThan(1);
         assertThat(moved.shortfall()).isNull();
     }
 

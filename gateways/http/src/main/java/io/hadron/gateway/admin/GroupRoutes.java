@@ -7,7 +7,7 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.KafkaGroupName;
 import io.hadron.core.model.Names;
 import io.hadron.gateway.insight.Polls;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -15,8 +15,16 @@ import io.hadron.operations.Call;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
+import io.hadron.operations.group.CancelledMessage;
+import io.hadron.operations.group.DelayedRow;
+import io.hadron.operations.group.DeletedGroup;
+import io.hadron.operations.group.GroupDetails;
 import io.hadron.operations.group.GroupOperations;
+import io.hadron.operations.group.GroupRow;
 import io.hadron.operations.group.KafkaGroups;
+import io.hadron.operations.group.MessageExplanation;
+import io.hadron.operations.group.MovedGroup;
+import io.hadron.operations.group.SeekPreview;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
@@ -59,48 +67,51 @@ final class GroupRoutes {
                         .command("group list")
                         .params(Param.NAMESPACE, STREAM)
                         .listing()
-                        .handle(request -> polls.figures(request, _ -> list(request))),
+                        .answersList(
+                                GroupRow.class,
+                                request -> polls.figures(request, _ -> list(request))),
                 Route.get(GROUP, "Show a group, partition by partition.")
                         .command("group describe")
                         .listing()
-                        .handle(GroupRoutes::describe),
+                        .answers(GroupDetails.class, GroupRoutes::describe),
                 Route.get(GROUP + "/delayed", "List the delayed messages of a group.")
                         .command("group delayed")
                         .params(LIMIT)
                         .listing()
-                        .handle(GroupRoutes::delayed),
+                        .answersList(DelayedRow.class, GroupRoutes::delayed),
                 Route.get(GROUP + "/explain", "Explain the state of a message in a group.")
                         .command("explain")
                         .params(PARTITION, OFFSET)
-                        .handle(GroupRoutes::explain),
+                        .answers(MessageExplanation.class, GroupRoutes::explain),
                 Route.post(GROUP + "/pause", "Stop deliveries to a group.")
                         .command("group pause")
-                        .handle(ofGroup(GroupOperations::pause)),
+                        .answers(GroupDetails.class, ofGroup(GroupOperations::pause)),
                 Route.post(GROUP + "/resume", "Resume deliveries after a pause.")
                         .command("group resume")
-                        .handle(ofGroup(GroupOperations::resume)),
+                        .answers(GroupDetails.class, ofGroup(GroupOperations::resume)),
                 Route.get(GROUP + "/seek", "Tell the lag that a seek would leave.")
                         .params(TO, ONLY, ONLY_STREAM)
-                        .handle(GroupRoutes::previewSeek),
+                        .answers(SeekPreview.class, GroupRoutes::previewSeek),
                 Route.post(GROUP + "/seek", "Move a group to another position.")
                         .command("group seek")
                         .params(TO, ONLY, ONLY_STREAM, DROP_DELAYED)
-                        .handle(GroupRoutes::seek),
+                        .answers(MovedGroup.class, GroupRoutes::seek),
                 Route.post(GROUP + "/cancel", "Finish a delayed message without delivering it.")
                         .command("group delayed")
                         .params(MESSAGE)
-                        .handle(GroupRoutes::cancel),
+                        .answers(CancelledMessage.class, GroupRoutes::cancel),
                 Route.delete(GROUP, "Delete a group and its position.")
                         .command("group delete")
                         .params(ObjectRoutes.TAKE_OVER)
-                        .handle(GroupRoutes::delete));
+                        .answers(DeletedGroup.class, GroupRoutes::delete));
     }
 
-    private static Route.Handler ofGroup(BiFunction<Call, String, Report<?>> operation) {
-        return request -> Answer.report(operation.apply(request, request.group()));
+    private static Route.Answering<GroupDetails> ofGroup(
+            BiFunction<Call, String, Report<GroupDetails>> operation) {
+        return request -> HttpAnswer.report(operation.apply(request, request.group()));
     }
 
-    private static Report<?> list(Request request) {
+    private static Report<List<GroupRow>> list(Request request) {
         String stream = request.find(STREAM);
         String namespace = request.get(Param.NAMESPACE);
         ObjectNames names =
@@ -118,22 +129,23 @@ final class GroupRoutes {
         return KafkaGroups.move(group, start, request.find(ONLY_STREAM), request.find(ONLY));
     }
 
-    private static Answer describe(Request request) {
+    private static HttpAnswer<GroupDetails> describe(Request request) {
         KafkaGroupName kafka = kafkaGroup(request);
-        return Answer.report(
+        return HttpAnswer.report(
                 kafka == null
                         ? GroupOperations.describe(request, request.group())
                         : KafkaGroups.describe(request, kafka));
     }
 
-    private static Answer delayed(Request request) {
-        return Answer.report(GroupOperations.delayed(request, request.group(), request.get(LIMIT)));
+    private static HttpAnswer<List<DelayedRow>> delayed(Request request) {
+        return HttpAnswer.report(
+                GroupOperations.delayed(request, request.group(), request.get(LIMIT)));
     }
 
-    private static Answer explain(Request request) {
+    private static HttpAnswer<MessageExplanation> explain(Request request) {
         GroupInfo group = request.admin().group(request.group());
         String stream = group.namespace() + "/" + group.stream();
-        return Answer.json(
+        return HttpAnswer.json(
                 GroupOperations.explain(
                         request,
                         request.group(),
@@ -142,26 +154,26 @@ final class GroupRoutes {
                         request.get(OFFSET)));
     }
 
-    private static Answer previewSeek(Request request) {
+    private static HttpAnswer<SeekPreview> previewSeek(Request request) {
         StartAt start = Starts.parse(request, TO.name(), request.get(TO));
         KafkaGroupName kafka = kafkaGroup(request);
         if (kafka != null) {
-            return Answer.report(
+            return HttpAnswer.report(
                     KafkaGroups.previewSeek(request, kafka, move(request, kafka, start)));
         }
         KafkaGroups.requireNoStream(request.find(ONLY_STREAM));
-        return Answer.report(
+        return HttpAnswer.report(
                 GroupOperations.previewSeek(request, request.group(), start, request.find(ONLY)));
     }
 
-    private static Answer seek(Request request) {
+    private static HttpAnswer<MovedGroup> seek(Request request) {
         StartAt start = Starts.parse(request, TO.name(), request.get(TO));
         KafkaGroupName kafka = kafkaGroup(request);
         if (kafka != null) {
-            return Answer.report(KafkaGroups.seek(request, kafka, move(request, kafka, start)));
+            return HttpAnswer.report(KafkaGroups.seek(request, kafka, move(request, kafka, start)));
         }
         KafkaGroups.requireNoStream(request.find(ONLY_STREAM));
-        return Answer.report(
+        return HttpAnswer.report(
                 GroupOperations.seek(
                         request,
                         request.group(),
@@ -170,9 +182,9 @@ final class GroupRoutes {
                         request.get(DROP_DELAYED)));
     }
 
-    private static Answer cancel(Request request) {
+    private static HttpAnswer<CancelledMessage> cancel(Request request) {
         MatchResult place = request.get(MESSAGE);
-        return Answer.json(
+        return HttpAnswer.json(
                 GroupOperations.cancelDelayed(
                         request,
                         request.group(),
@@ -180,13 +192,13 @@ final class GroupRoutes {
                         Long.parseLong(place.group(2))));
     }
 
-    private static Answer delete(Request request) {
+    private static HttpAnswer<DeletedGroup> delete(Request request) {
         KafkaGroupName kafka = kafkaGroup(request);
         if (kafka != null) {
-            return Answer.json(KafkaGroups.delete(request, kafka, () -> {}));
+            return HttpAnswer.json(KafkaGroups.delete(request, kafka, () -> {}));
         }
         ObjectRef ref = request.names().ref("Group", request.group());
-        return Answer.json(
+        return HttpAnswer.json(
                 GroupOperations.delete(
                         request, ref, request.get(ObjectRoutes.TAKE_OVER), () -> {}));
     }
