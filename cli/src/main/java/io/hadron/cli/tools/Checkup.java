@@ -59,11 +59,8 @@ final class Checkup {
                             || finding.kind() == Finding.Kind.OPEN_ISSUER
                             || (finding.kind() == Finding.Kind.LOW_DISK && finding.critical());
             if (!listedAbove) {
-                String advice =
-                        finding.details().path("advice").asText()
-                                + " "
-                                + finding.details().path("command").asText();
-                checks.add(Check.warn(finding.kind().word(), finding.text(), advice.strip()));
+                String advice = finding.advice() + " " + finding.command();
+                checks.add(Check.warn(finding.kind().toString(), finding.text(), advice.strip()));
             }
         }
     }

@@ -85,7 +85,7 @@ class OperatorTest extends WithWorkers {
                 () ->
                         new Findings()
                                 .check(call, tenant.name(), false).json().stream()
-                                        .map(finding -> finding.kind().word())
+                                        .map(finding -> finding.kind().toString())
                                         .toList()
                                         .equals(List.of(kinds)));
     }

@@ -3,24 +3,21 @@ package io.hadron.operations.finding;
 import static io.hadron.operations.finding.Finding.counted;
 
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.client.admin.SecurityStatus;
 import io.hadron.client.admin.TransactionInfo;
 import io.hadron.client.admin.TransactionList;
+import io.hadron.client.internal.admin.NodeWarnings;
 import io.hadron.operations.Figures;
 import io.hadron.operations.finding.Finding.Kind;
+import io.hadron.proto.WarningCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The rules for nodes, replicas, certificates and transactions. */
 final class ClusterFindings {
     private static final Duration OLD_TRANSACTION = Duration.ofSeconds(30);
     private static final String STATUS = "hadron cluster status";
-
-    /** A node's warnings about its certificates begin with the section of their settings. */
-    private static final Pattern CERTIFICATE = Pattern.compile("[a-z]+\\.tls: ");
 
     private ClusterFindings() {}
 
@@ -107,7 +104,7 @@ final class ClusterFindings {
                 .advise(
                         "The node's log names the partitions and the cause, such as a full disk or a damaged batch.",
                         "")
-                .with("count", partitions);
+                .withCount(partitions);
     }
 
     /** One lost node concerns nearly every stream, so all streams share a finding. */
@@ -151,23 +148,23 @@ final class ClusterFindings {
                 .advise(
                         "Start the missing nodes; their replicas then catch up. If all nodes run, their logs name the cause.",
                         STATUS)
-                .with("count", count);
+                .withCount(count);
     }
 
-    static List<Finding> of(SecurityStatus status) {
-        List<Finding> found = new ArrayList<>(IssuerFindings.of(status));
-        for (SecurityStatus.Node node : status.nodes()) {
-            String object = "Node/" + node.id();
+    static List<Finding> ofWarnings(List<NodeWarnings> nodes) {
+        List<Finding> found = new ArrayList<>(IssuerFindings.of(nodes));
+        for (NodeWarnings node : nodes) {
+            String object = "Node/" + node.node();
             if (!node.silence().isEmpty()) {
                 found.add(
                         Finding.unchecked(
-                                object, "The certificates of node " + node.id(), node.silence()));
+                                object, "The certificates of node " + node.node(), node.silence()));
             }
-            for (SecurityStatus.Warning warning : node.warnings()) {
-                if (CERTIFICATE.matcher(warning.text()).lookingAt()) {
+            for (NodeWarnings.Warning warning : node.warnings()) {
+                if (warning.cause() == WarningCause.CERTIFICATE) {
                     found.add(
                             Kind.EXPIRING_CERTIFICATE
-                                    .at(object, "Node " + node.id() + ", " + warning.text())
+                                    .at(object, "Node " + node.node() + ", " + warning.text())
                                     .advise("Replace the node's certificate files.", ""));
                 }
             }

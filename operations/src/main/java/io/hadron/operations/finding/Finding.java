@@ -1,26 +1,53 @@
 package io.hadron.operations.finding;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.hadron.operations.Absent;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import java.util.Comparator;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One trouble.
+ * A trouble that needs a person.
  *
- * @param critical true if work is refused, or data is at risk
+ * @param severity critical if work is refused, or data is at risk
+ * @param kind a stable word for the trouble
  * @param object such as {@code Group/shop/billing}, {@code Node/2} or {@code Cluster}
- * @param details the advice, and fields that depend on the kind
+ * @param text the trouble, for people
+ * @param parked the count of a parked connector, which stands before the advice
+ * @param advice what to do
+ * @param command a command that shows or mends the trouble; empty = none
+ * @param count the number of messages, tasks or other things concerned
  */
-public record Finding(Kind kind, boolean critical, String object, String text, ObjectNode details) {
+public record Finding(
+        Severity severity,
+        Kind kind,
+        String object,
+        String text,
+        @JsonProperty("count") @Absent @Nullable Long parked,
+        String advice,
+        String command,
+        @Absent @Nullable Long count,
+        @JsonUnwrapped @Nullable FindingClue clue) {
     static final String CLUSTER = "Cluster";
     static final Comparator<Finding> WORST_FIRST =
-            Comparator.comparing((Finding finding) -> !finding.critical)
+            Comparator.comparing((Finding finding) -> !finding.critical())
                     .thenComparing(Finding::kind)
                     .thenComparing(Finding::object);
 
-    /** Causes come before their effects. The words are stable. */
+    /** The urgency of a finding. */
+    public enum Severity {
+        CRITICAL,
+        WARNING;
+
+        @Override
+        public String toString() {
+            return Json.word(this);
+        }
+    }
+
+    /** The kinds of troubles. Causes come before their effects. The words are stable. */
     public enum Kind {
         NODE_DOWN,
         NO_CONTROLLER,
@@ -62,12 +89,13 @@ public record Finding(Kind kind, boolean critical, String object, String text, O
         OLD_TRANSACTION,
         EXPIRING_CERTIFICATE;
 
-        public String word() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        @Override
+        public String toString() {
+            return Json.word(this);
         }
 
         Finding at(String object, String text) {
-            return new Finding(this, false, object, text, Json.object());
+            return new Finding(Severity.WARNING, this, object, text, null, "", "", null, null);
         }
     }
 
@@ -82,28 +110,28 @@ public record Finding(Kind kind, boolean critical, String object, String text, O
         return Figures.count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
+    public boolean critical() {
+        return severity == Severity.CRITICAL;
+    }
+
     Finding criticalIf(boolean applies) {
-        return new Finding(kind, applies, object, text, details);
+        Severity level = applies ? Severity.CRITICAL : Severity.WARNING;
+        return new Finding(level, kind, object, text, parked, advice, command, count, clue);
     }
 
     Finding advise(String advice, String command) {
-        return with("advice", advice).with("command", command);
+        return new Finding(severity, kind, object, text, parked, advice, command, count, clue);
     }
 
-    Finding with(String field, String value) {
-        return new Finding(kind, critical, object, text, details.deepCopy().put(field, value));
+    Finding withCount(long count) {
+        return new Finding(severity, kind, object, text, parked, advice, command, count, clue);
     }
 
-    Finding with(String field, long value) {
-        return new Finding(kind, critical, object, text, details.deepCopy().put(field, value));
+    Finding withParked(long parked) {
+        return new Finding(severity, kind, object, text, parked, advice, command, count, clue);
     }
 
-    public ObjectNode json() {
-        return Json.object()
-                .put("severity", critical ? "critical" : "warning")
-                .put("kind", kind.word())
-                .put("object", object)
-                .put("text", text)
-                .setAll(details);
+    Finding with(FindingClue clue) {
+        return new Finding(severity, kind, object, text, parked, advice, command, count, clue);
     }
 }

@@ -5,6 +5,8 @@ import static io.hadron.operations.finding.Finding.counted;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.SurveyedGroups;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.NotingCall;
@@ -58,7 +60,9 @@ public final class Findings {
         Admin admin = call.admin();
         NotingCall letters = new NotingCall(call);
         Deadline deadline = Deadline.after(PATIENCE);
-        Supplier<List<GroupInfo>> groups = deadline.begin(() -> admin.groups(namespace));
+        Supplier<SurveyedGroups> survey =
+                deadline.begin(() -> ClientTools.of(admin).causes().groups(namespace));
+        Supplier<List<GroupInfo>> groups = () -> survey.get().groups();
         Map<String, Supplier<List<Finding>>> checks = new LinkedHashMap<>();
         if (ofCluster) {
             checks.put("Nodes", deadline.begin(() -> ClusterFindings.of(admin.status())));
@@ -70,7 +74,7 @@ public final class Findings {
                 "Groups",
                 deadline.begin(() ->
                         Stream.concat(
-                                        FlowFindings.ofGroups(groups.get(), Instant.now()).stream(),
+                                        FlowFindings.ofGroups(survey.get(), Instant.now()).stream(),
                                         TombstoneFindings.ofGroups(admin, groups.get()).stream())
                                 .toList()));
         checks.put(
@@ -132,14 +136,14 @@ public final class Findings {
                                 .distinct()
                                 .limit(MOST_CAUSES)
                                 .collect(Collectors.joining("; ")))
-                .with("count", causesBySubject.size());
+                .withCount(causesBySubject.size());
     }
 
     private List<Finding> certificates(Admin admin) {
         if (!certificatesFine.isOver()) {
             return List.of();
         }
-        List<Finding> found = ClusterFindings.of(admin.security());
+        List<Finding> found = ClusterFindings.ofWarnings(ClientTools.of(admin).causes().warnings());
         if (found.isEmpty()) {
             certificatesFine = Deadline.after(CERTIFICATES_STAY_FINE);
         }
@@ -163,13 +167,10 @@ public final class Findings {
                             + " are incomplete too.";
             unchecked =
                     List.of(
-                            new Finding(
-                                            Kind.CANNOT_CHECK,
-                                            false,
-                                            Finding.CLUSTER,
-                                            text,
-                                            first.details())
-                                    .with("count", unchecked.size()));
+                            Kind.CANNOT_CHECK
+                                    .at(Finding.CLUSTER, text)
+                                    .advise(first.advice(), first.command())
+                                    .withCount(unchecked.size()));
         }
         return Stream.concat(
                 all.stream().filter(one -> one.kind() != Kind.CANNOT_CHECK), unchecked.stream());
@@ -197,10 +198,10 @@ public final class Findings {
                                         "This list leaves out "
                                                 + counted(rest, "more finding")
                                                 + " of the kind "
-                                                + kind.word()
+                                                + kind
                                                 + ".")
                                 .advise("Mend those above, or choose one namespace.", "")
-                                .with("count", rest));
+                                .withCount(rest));
             }
         });
         return shown;

@@ -3,6 +3,7 @@ package io.hadron.operations.finding;
 import static io.hadron.operations.finding.Finding.counted;
 
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.internal.admin.SurveyedGroups;
 import io.hadron.core.model.Names;
 import io.hadron.operations.deadletter.DeadLetterQueue;
 import io.hadron.operations.deadletter.LetterOwner;
@@ -13,27 +14,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The rules for groups and dead letters. A pause is intended, and no finding. */
 final class FlowFindings {
     private static final Duration BLOCKED = Duration.ofSeconds(10);
-    private static final Pattern FIRST_ATTEMPT =
-            Pattern.compile("holds it since (\\S+), attempt 1$");
 
     private FlowFindings() {}
 
-    static List<Finding> ofGroups(List<GroupInfo> groups, Instant now) {
+    static List<Finding> ofGroups(SurveyedGroups survey, Instant now) {
+        List<GroupInfo> groups = survey.groups();
         List<Finding> found = new ArrayList<>();
         groups.stream()
                 .filter(group -> !LetterOwner.isMemory(group, groups))
-                .forEach(group -> add(found, group, now.minus(BLOCKED)));
+                .forEach(
+                        group -> add(found, group, key -> survey.isStuck(key, now.minus(BLOCKED))));
         return found;
     }
 
-    private static void add(List<Finding> found, GroupInfo group, Instant longAgo) {
+    private static void add(
+            List<Finding> found, GroupInfo group, Predicate<GroupInfo.BlockedKey> stuck) {
         String name = group.namespace() + "/" + group.name();
         String object = "Group/" + name;
         String describe = "hadron group describe " + name;
@@ -78,22 +79,14 @@ final class FlowFindings {
                                             + counted(group.lag(), "message")
                                             + " behind, and has no members.")
                             .advise("Start a consumer, or pause or delete the group.", describe)
-                            .with("count", group.lag()));
+                            .withCount(group.lag()));
         }
         for (GroupInfo.Partition part : group.partitions()) {
             part.heldBack().keys().stream()
-                    .filter(key -> isStuck(key, longAgo))
+                    .filter(stuck)
                     .findFirst()
                     .ifPresent(key -> found.add(blocked(group, part.index(), key)));
         }
-    }
-
-    /** In a backlog all keys wait long, although their first messages keep changing. */
-    private static boolean isStuck(GroupInfo.BlockedKey key, Instant longAgo) {
-        Matcher running = FIRST_ATTEMPT.matcher(key.state());
-        return key.since().isBefore(longAgo)
-                && !key.state().startsWith("is due")
-                && (!running.find() || Instant.parse(running.group(1)).isBefore(longAgo));
     }
 
     private static Finding blocked(GroupInfo group, int partition, GroupInfo.BlockedKey key) {
@@ -115,11 +108,13 @@ final class FlowFindings {
                 .advise(
                         "Make the consumer finish or reject that message.",
                         "hadron group describe " + name)
-                .with("count", key.behind())
-                .with("key", key.key())
-                .with("stream", group.namespace() + "/" + group.stream())
-                .with("partition", partition)
-                .with("offset", key.offset());
+                .withCount(key.behind())
+                .with(
+                        FindingClue.ofBlocker(
+                                key.key(),
+                                group.namespace() + "/" + group.stream(),
+                                partition,
+                                key.offset()));
     }
 
     /**
@@ -163,8 +158,8 @@ final class FlowFindings {
                                 .advise(
                                         "Read the reasons, remove their cause, then redrive or purge.",
                                         "hadron dlq show " + (pipeline ? object : name))
-                                .with("count", count)
-                                .with("stream", stream));
+                                .withCount(count)
+                                .with(FindingClue.ofStream(stream)));
             }
         }
         return found;

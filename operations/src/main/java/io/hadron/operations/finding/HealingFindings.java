@@ -47,7 +47,7 @@ final class HealingFindings {
         }
         return node.healing().filter(healing -> healing.dueIn().isZero()).stream()
                 .flatMap(healing -> healing.obstacles().stream())
-                .map(obstacle -> of(status, id, obstacle).with("reason", obstacle))
+                .map(obstacle -> of(status, id, obstacle).with(FindingClue.ofReason(obstacle)))
                 .toList();
     }
 

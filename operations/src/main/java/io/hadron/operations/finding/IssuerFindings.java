@@ -1,29 +1,27 @@
 package io.hadron.operations.finding;
 
-import io.hadron.client.admin.SecurityStatus;
+import io.hadron.client.internal.admin.NodeWarnings;
 import io.hadron.operations.finding.Finding.Kind;
+import io.hadron.proto.WarningCause;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the nodes' warnings about Issuers into one finding for each Issuer and kind. */
 final class IssuerFindings {
-    private static final Pattern WARNING =
-            Pattern.compile("(Issuer/(\\S+)) (lacks keys|is too wide): ");
 
     private IssuerFindings() {}
 
-    static List<Finding> of(SecurityStatus status) {
+    static List<Finding> of(List<NodeWarnings> nodes) {
         Map<String, Finding> found = new LinkedHashMap<>();
-        for (SecurityStatus.Node node : status.nodes()) {
-            for (SecurityStatus.Warning warning : node.warnings()) {
-                Matcher start = WARNING.matcher(warning.text());
-                if (start.lookingAt()) {
+        for (NodeWarnings node : nodes) {
+            for (NodeWarnings.Warning warning : node.warnings()) {
+                Finding finding = finding(node.node(), warning);
+                if (finding != null) {
                     found.merge(
-                            start.group(),
-                            finding(node.id(), warning, start),
+                            finding.kind() + finding.object(),
+                            finding,
                             (first, next) -> next.critical() && !first.critical() ? next : first);
                 }
             }
@@ -31,15 +29,22 @@ final class IssuerFindings {
         return List.copyOf(found.values());
     }
 
-    private static Finding finding(String node, SecurityStatus.Warning warning, Matcher start) {
+    private static @Nullable Finding finding(String node, NodeWarnings.Warning warning) {
+        String object = "Issuer/" + warning.issuer();
         Finding finding =
-                start.group(3).equals("lacks keys")
-                        ? Kind.ISSUER_WITHOUT_KEYS
-                                .at(start.group(1), "On node " + node + ", " + warning.text() + ".")
-                                .criticalIf(warning.text().endsWith("its tokens do not work"))
-                        : Kind.OPEN_ISSUER.at(start.group(1), warning.text() + ".");
-        return finding.advise(
-                "An administrator must " + warning.advice() + ".",
-                "hadron get issuer " + start.group(2) + " -o yaml");
+                switch (warning.cause()) {
+                    case ISSUER_WITHOUT_KEYS, ISSUER_WITH_OLD_KEYS ->
+                            Kind.ISSUER_WITHOUT_KEYS
+                                    .at(object, "On node " + node + ", " + warning.text() + ".")
+                                    .criticalIf(
+                                            warning.cause() == WarningCause.ISSUER_WITHOUT_KEYS);
+                    case OPEN_ISSUER -> Kind.OPEN_ISSUER.at(object, warning.text() + ".");
+                    default -> null;
+                };
+        return finding == null
+                ? null
+                : finding.advise(
+                        "An administrator must " + warning.advice() + ".",
+                        "hadron get issuer " + warning.issuer() + " -o yaml");
     }
 }

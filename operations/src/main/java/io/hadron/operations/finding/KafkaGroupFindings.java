@@ -61,7 +61,7 @@ final class KafkaGroupFindings {
                             .advise(
                                     "Stop its consumers, and move it with hadron group seek.",
                                     command)
-                            .with("count", ahead));
+                            .withCount(ahead));
         }
         // Flink commits offsets without ever being a member.
         if (group.lag() > 0 && group.members().isEmpty() && !group.protocol().equals("none")) {
@@ -75,7 +75,7 @@ final class KafkaGroupFindings {
                                             + Finding.counted(group.lag(), "message")
                                             + " behind, and has no members.")
                             .advise("Start a consumer, or delete the group.", command)
-                            .with("count", group.lag()));
+                            .withCount(group.lag()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.operations.finding;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.Admin;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.core.mirror.CopyState;
@@ -28,7 +29,10 @@ final class MirrorFindings {
     static List<Finding> of(Admin admin, String namespace) {
         try {
             return of(
-                    LinkCalls.of(admin).status("", List.of(), LinkCalls.Probe.LAST_SEEN).stream()
+                    ClientTools.of(admin)
+                            .links()
+                            .status("", List.of(), LinkCalls.Probe.LAST_SEEN)
+                            .stream()
                             .filter(row ->
                                     namespace.isEmpty() || row.stream().startsWith(namespace + "/"))
                             .toList());
@@ -69,7 +73,7 @@ final class MirrorFindings {
                     .advise(
                             "Keep its records with hadron link promote --accept-loss, or delete it and mirror the stream again.",
                             status(row))
-                    .with("partition", row.partition());
+                    .with(FindingClue.ofPartition(row.partition()));
         }
         if (row.state().equals(CopyState.REFUSED.word())) {
             return broken(row, "Mend the named cause. The link tries again by itself.");
@@ -124,7 +128,7 @@ final class MirrorFindings {
                         .advise(
                                 "Let the source keep records for longer than an outage lasts.",
                                 status(row))
-                        .with("count", offsets);
+                        .withCount(offsets);
     }
 
     private static String sentence(String start, MirrorRow row) {

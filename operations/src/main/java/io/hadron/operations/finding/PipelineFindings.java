@@ -90,8 +90,8 @@ final class PipelineFindings {
                                             + pipeline.name()
                                             + " --parked --stage "
                                             + stage.name())
-                            .with("count", stage.parked())
-                            .with("stage", stage.name()));
+                            .withCount(stage.parked())
+                            .with(FindingClue.ofStage(stage.name())));
         }
         // A worker over HTTP has no channel while it holds a long task.
         if (stage.waiting() > 0
@@ -108,8 +108,8 @@ final class PipelineFindings {
                             .advise(
                                     "Start a worker for it, or pause the pipeline.",
                                     "hadron describe " + object)
-                            .with("count", stage.waiting())
-                            .with("stage", stage.name()));
+                            .withCount(stage.waiting())
+                            .with(FindingClue.ofStage(stage.name())));
         }
     }
 
@@ -127,8 +127,8 @@ final class PipelineFindings {
                 .advise(
                         "Look each idempotency key up in the other system, then resolve or retry.",
                         "hadron pipeline instances " + pipeline + " --parked --stage " + stage)
-                .with("count", count)
-                .with("stage", stage);
+                .withCount(count)
+                .with(FindingClue.ofStage(stage));
     }
 
     private static Finding stray(PipelineInfo pipeline, PipelineHealth.Strays strays) {
@@ -156,28 +156,23 @@ final class PipelineFindings {
                                     " of an awaited type that no instance took",
                                     "Check the key, and whether its instance had ended. For events that come before their trigger, set earlyEvents.");
                 };
-        Finding finding =
-                words.kind
-                        .at(
-                                "Pipeline/" + pipeline.name(),
-                                "The pipeline "
-                                        + pipeline.name()
-                                        + " has read "
-                                        + counted(strays.count(), "event")
-                                        + words.what
-                                        + ". The last one came at "
-                                        + strays.at().truncatedTo(ChronoUnit.SECONDS)
-                                        + ifKnown(", with the key ", strays.key())
-                                        + ifKnown(", of the type ", strays.type())
-                                        + ifKnown(", from ", strays.producer())
-                                        + ".")
-                        .advise(
-                                words.advice,
-                                "hadron pipeline instances " + pipeline.name() + " --open")
-                        .with("count", strays.count())
-                        .with("stream", pipeline.input());
-        finding = strays.key().isEmpty() ? finding : finding.with("key", strays.key());
-        return strays.producer().isEmpty() ? finding : finding.with("producer", strays.producer());
+        return words.kind
+                .at(
+                        "Pipeline/" + pipeline.name(),
+                        "The pipeline "
+                                + pipeline.name()
+                                + " has read "
+                                + counted(strays.count(), "event")
+                                + words.what
+                                + ". The last one came at "
+                                + strays.at().truncatedTo(ChronoUnit.SECONDS)
+                                + ifKnown(", with the key ", strays.key())
+                                + ifKnown(", of the type ", strays.type())
+                                + ifKnown(", from ", strays.producer())
+                                + ".")
+                .advise(words.advice, "hadron pipeline instances " + pipeline.name() + " --open")
+                .withCount(strays.count())
+                .with(FindingClue.ofEvent(pipeline.input(), strays.key(), strays.producer()));
     }
 
     private static String ifKnown(String words, String value) {

@@ -49,7 +49,7 @@ final class ScheduleFindings {
                                     .advise(
                                             "Publish their events by hand if their work is still needed.",
                                             describe)
-                                    .with("count", status.path("skipped").asLong())
+                                    .withCount(status.path("skipped").asLong())
                             : null;
             default -> Finding.unchecked(object, subject, problem);
         };

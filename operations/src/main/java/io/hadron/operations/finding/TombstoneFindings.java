@@ -39,6 +39,6 @@ final class TombstoneFindings {
                                 .advise(
                                         "Empty the table, and fill it again from the first record.",
                                         command)
-                                .with("count", missed));
+                                .withCount(missed));
     }
 }

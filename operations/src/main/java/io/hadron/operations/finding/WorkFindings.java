@@ -125,7 +125,7 @@ final class WorkFindings {
                                     ? null
                                     : Kind.PARKED_CONNECTOR
                                             .at(object, subject + " has parked work" + cause)
-                                            .with("count", status.parked());
+                                            .withParked(status.parked());
                     case RETRYING -> Kind.FAILING_CONNECTOR.at(object, subject + " fails" + cause);
                     case FOLLOWING, PAUSED, RUNNING -> null;
                 };
@@ -144,7 +144,7 @@ final class WorkFindings {
                                             status.waitsFor(),
                                             "Raise its parallel, or start more workers, before the source's retention deletes unread records."),
                                     describe)
-                            .with("count", status.lag()));
+                            .withCount(status.lag()));
         }
         long skipped = status.skipped();
         if (skipped > 0 && status.lag() > 0) {
@@ -157,7 +157,7 @@ final class WorkFindings {
                                             + Finding.counted(skipped, "record")
                                             + " to retention, key compaction or a trim.")
                             .advise("Keep its input for longer, or make the sink faster.", describe)
-                            .with("count", skipped));
+                            .withCount(skipped));
         }
     }
 

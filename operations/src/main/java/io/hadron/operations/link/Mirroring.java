@@ -3,7 +3,7 @@ package io.hadron.operations.link;
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
 import io.hadron.operations.Call;
@@ -60,7 +60,10 @@ public final class Mirroring {
         MirrorDocuments documents =
                 new MirrorDocuments(
                         order,
-                        LinkCalls.of(call.admin()).source(order.link(), List.of()).objects(),
+                        ClientTools.of(call.admin())
+                                .links()
+                                .source(order.link(), List.of())
+                                .objects(),
                         call.admin().get("Namespace," + ChosenMirrors.KINDS, "", ""));
         patterns.forEach(documents::add);
         // An older copier reports a group that the source lacks.

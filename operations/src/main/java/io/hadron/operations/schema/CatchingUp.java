@@ -1,6 +1,7 @@
 package io.hadron.operations.schema;
 
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
@@ -28,7 +29,7 @@ final class CatchingUp {
         boolean ofLink = ref.kind().equals("Link");
         String link = ofLink ? ref.name() : "";
         List<String> streams = ofLink ? List.of() : List.of(ref.namespace() + "/" + ref.name());
-        LinkCalls links = LinkCalls.of(call.admin());
+        LinkCalls links = ClientTools.of(call.admin()).links();
         String records = missing(links.status(link, streams, Probe.SOURCE_NOW));
         if (!records.isEmpty()) {
             return records;

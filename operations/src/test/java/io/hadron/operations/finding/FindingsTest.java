@@ -10,13 +10,16 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Outcome;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.client.admin.SecurityStatus;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.NodeWarnings;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
+import io.hadron.operations.Json;
 import io.hadron.operations.LocalCall;
 import io.hadron.operations.finding.Finding.Kind;
 import io.hadron.operations.group.GroupOperations;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.WarningCause;
 import io.hadron.testkit.LocalHadron;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,7 +46,7 @@ class FindingsTest {
 
     private static List<String> brief(List<Finding> found) {
         return Findings.ranked(found).stream()
-                .map(one -> one.kind().word() + " " + one.object() + (one.critical() ? "!" : ""))
+                .map(one -> one.kind() + " " + one.object() + (one.critical() ? "!" : ""))
                 .toList();
     }
 
@@ -101,24 +105,39 @@ class FindingsTest {
     }
 
     @Test
-    void onlyTheWarningsAboutCertificatesCount() {
+    void theCauseOfAWarningDecidesWhateverItsWords() {
         var warnings =
-                Stream.of(
-                                "listen.tls is not set: no",
-                                "admin.tls: the certificate in a.pem expires")
-                        .map(text -> new SecurityStatus.Warning(text, ""))
+                Stream.of(WarningCause.values())
+                        .map(cause -> new NodeWarnings.Warning(cause, "corp", "reworded", ""))
                         .toList();
         var nodes =
                 List.of(
-                        new SecurityStatus.Node("1", "open", "", true, warnings, List.of(), 0),
-                        new SecurityStatus.Node(
-                                "2", "open", "no answer", true, List.of(), List.of(), 0));
-        assertThat(
-                        brief(
-                                ClusterFindings.of(
-                                        new SecurityStatus(
-                                                true, false, nodes, false, List.of(), 0))))
-                .containsExactly("cannot-check Node/2", "expiring-certificate Node/1");
+                        new NodeWarnings("1", "", warnings),
+                        new NodeWarnings("2", "no answer", List.of()));
+        assertThat(brief(ClusterFindings.ofWarnings(nodes)))
+                .containsExactly(
+                        "issuer-without-keys Issuer/corp!",
+                        "open-issuer Issuer/corp",
+                        "cannot-check Node/2",
+                        "expiring-certificate Node/1");
+    }
+
+    @Test
+    void eachKindKeepsTheOrderOfItsFields() {
+        Finding plain = Kind.BLOCKED_KEY.at("Group/a/b", "");
+        assertThat(fields(plain)).isEqualTo("severity kind object text advice command");
+        assertThat(fields(plain.withParked(1))).endsWith("text count advice command");
+        assertThat(fields(plain.withCount(1).with(FindingClue.ofBlocker("", "a/b", 0, 0))))
+                .endsWith("command count key stream partition offset");
+        assertThat(fields(plain.withCount(1).with(FindingClue.ofEvent("a/b", "k", "p"))))
+                .endsWith("command count stream key producer");
+    }
+
+    private static String fields(Finding finding) {
+        return Json.tree(finding)
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .collect(Collectors.joining(" "));
     }
 
     @Test
@@ -139,11 +158,19 @@ class FindingsTest {
                             == 0) {
                 hadron.settle();
             }
-            assertThat(FlowFindings.ofGroups(hadron.admin().groups(""), hadron.now())).isEmpty();
+            assertThat(
+                            FlowFindings.ofGroups(
+                                    ClientTools.of(hadron.admin()).causes().groups(""),
+                                    hadron.now()))
+                    .isEmpty();
             assertThat(ClusterFindings.of(hadron.admin().transactions())).isEmpty();
 
             hadron.advance(Duration.ofSeconds(31));
-            assertThat(brief(FlowFindings.ofGroups(hadron.admin().groups(""), hadron.now())))
+            assertThat(
+                            brief(
+                                    FlowFindings.ofGroups(
+                                            ClientTools.of(hadron.admin()).causes().groups(""),
+                                            hadron.now())))
                     .containsExactly("blocked-key Group/default/keyed");
             assertThat(ClusterFindings.of(hadron.admin().transactions()))
                     .extracting(Finding::kind)
@@ -179,8 +206,8 @@ class FindingsTest {
                         new Findings()
                                 .check(new Caller(broken, Duration.ZERO, ZoneOffset.UTC), "")
                                 .json())
-                .extracting(one -> one.kind() + " " + one.details().path("count"))
-                .containsExactly("CANNOT_CHECK 13");
+                .extracting(one -> one.kind() + " " + one.count())
+                .containsExactly("cannot-check 13");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.hadron.operations.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.operations.Json;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,9 +26,9 @@ class HealingFindingsTest {
                 .containsExactly(Finding.Kind.NODE_DOWN);
 
         Finding finding = blocked(obstacle, "0").getLast();
-        assertThat(finding.kind().word()).isEqualTo(kind);
+        assertThat(finding.kind().toString()).isEqualTo(kind);
         assertThat(finding.text()).contains(text);
-        assertThat(finding.json().path("reason").asText()).isEqualTo(obstacle);
+        assertThat(Json.tree(finding).path("reason").asText()).isEqualTo(obstacle);
     }
 
     @Test

@@ -24,7 +24,7 @@ class KafkaListenersTest {
     void aNodeWithoutListenerIsNamedIfAnotherHasOne() {
         assertThat(findings(node("1", 1, ""), node("2", 1, ""))).isEmpty();
         assertThat(findings(node("1", 1, "a:9092"), node("2", 1, ""), node("3", 0, "")))
-                .map(each -> each.kind().word() + " " + each.object() + " " + each.critical())
+                .map(each -> each.kind() + " " + each.object() + " " + each.critical())
                 .containsExactly("no-kafka-listener Node/2 true", "no-kafka-listener Node/3 false");
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.operations.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.operations.Json;
 import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.operations.connector.ConnectorState;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ class LaggingConnectorTest {
     void fiveMinutesAreAFindingUnlessTheConnectorIsPaused() {
         assertThat(findings("RUNNING", 299_999)).isEmpty();
         assertThat(findings("PAUSED", 300_000)).isEmpty();
-        assertThat(findings("RUNNING", 300_000).getFirst().json().toString())
+        assertThat(Json.compact(findings("RUNNING", 300_000).getFirst()))
                 .contains("lagging-connector", "5m", "start more workers");
     }
 }

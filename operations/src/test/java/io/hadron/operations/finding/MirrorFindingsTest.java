@@ -33,7 +33,7 @@ class MirrorFindingsTest {
                         row("d", "copying", 4, 90_000, 2, ""),
                         row("e", "unreachable", -1, 20_000, 0, "no leader"));
         assertThat(MirrorFindings.of(rows))
-                .map(one -> one.kind().word() + " " + one.object())
+                .map(one -> one.kind() + " " + one.object())
                 .containsExactlyInAnyOrder(
                         "broken-link Link/eu",
                         "stopped-mirror Stream/shop/c",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.Receipt;
@@ -86,12 +85,9 @@ class SupportTest {
                         wait);
     }
 
-    private List<ObjectNode> findings(Finding.Kind kind) {
+    private List<Finding> findings(Finding.Kind kind) {
         return new Findings()
-                .check(call, "", false).json().stream()
-                        .filter(one -> one.kind() == kind)
-                        .map(Finding::json)
-                        .toList();
+                .check(call, "", false).json().stream().filter(one -> one.kind() == kind).toList();
     }
 
     private RedriveResult redrive(@Nullable String target) {

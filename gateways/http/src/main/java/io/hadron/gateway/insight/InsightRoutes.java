@@ -57,7 +57,9 @@ public final class InsightRoutes {
         return List.of(
                 Route.get("/findings", "List the troubles that need a person, the worst first.")
                         .params(Param.NAMESPACE)
-                        .handle(request -> polls.summary(request, _ -> findings(request))),
+                        .answersList(
+                                Finding.class,
+                                request -> polls.summary(request, _ -> findings(request))),
                 Route.get("/series", "Return the points of charts; null is a gap.")
                         .params(FROM, OBJECT)
                         .handle(request -> polls.summary(request, _ -> series(request))),
@@ -75,11 +77,9 @@ public final class InsightRoutes {
                         .handle(InsightRoutes::instances));
     }
 
-    private Report<?> findings(Request request) {
+    private Report<List<Finding>> findings(Request request) {
         request.charge(BUILD_BYTES);
-        Report<List<Finding>> found =
-                findings.check(request, request.get(Param.NAMESPACE), seesCluster(request));
-        return Report.of(found.json().stream().map(Finding::json).toList(), found.notes());
+        return findings.check(request, request.get(Param.NAMESPACE), seesCluster(request));
     }
 
     /**

@@ -23,6 +23,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
+
+
 /** Schedules as an operator meets them: rights, status, findings, backups. */
 class ScheduleOperationsTest {
     private static final LocalHadron HADRON =
@@ -46,7 +48,7 @@ class ScheduleOperationsTest {
         return new Findings()
                 .check(rig, "default", false).json().stream()
                         .filter(finding -> finding.object().equals(ref(rig.name).toString()))
-                        .map(finding -> finding.kind().word())
+                        .map(finding -> finding.kind().toString())
                         .toList();
     }
 
