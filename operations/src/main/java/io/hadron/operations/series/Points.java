@@ -1,17 +1,15 @@
 package io.hadron.operations.series;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.operations.Json;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Spreads samples over equal steps. The point at a time covers the step before it. Nodes sample at
@@ -83,7 +81,7 @@ final class Points {
     }
 
     /** Returns the points from a time on, and forgets all that lie outside. */
-    ObjectNode json(long fromMs, long nowMs) {
+    ChartPoints chart(long fromMs, long nowMs) {
         steps.headMap(fromMs).clear();
         steps.tailMap(endOfStep(nowMs + LONGEST_INTERVAL_MS), false).clear();
         // A step that only some running nodes have reported would look like a drop.
@@ -91,27 +89,26 @@ final class Points {
                 lastSampleMs.values().stream()
                         .filter(time -> time > nowMs - LONGEST_INTERVAL_MS)
                         .reduce(nowMs, Math::min);
-        ObjectNode chart = Json.object();
-        ArrayNode times = chart.putArray("time");
-        ObjectNode series = chart.put("stepMs", stepMs).putObject("series");
-        List<ArrayNode> lines =
-                measures.stream().map(measure -> series.putArray(measure.name())).toList();
+        List<Long> times = new ArrayList<>();
+        Map<String, List<@Nullable BigDecimal>> series = new LinkedHashMap<>();
+        measures.forEach(measure -> series.put(measure.name(), new ArrayList<>()));
+        List<List<@Nullable BigDecimal>> lines = List.copyOf(series.values());
         for (long end = endOfStep(fromMs); end <= endOfStep(reportedMs); end += stepMs) {
             times.add(Math.min(end, reportedMs));
             for (int i = 0; i < lines.size(); i++) {
                 lines.get(i).add(number(joined(steps.getOrDefault(end, Map.of()).values(), i)));
             }
         }
-        return chart;
+        return new ChartPoints(times, stepMs, series);
     }
 
-    private static JsonNode number(double value) {
+    private static @Nullable BigDecimal number(double value) {
         if (Double.isNaN(value)) {
-            return NullNode.getInstance();
+            return null;
         }
         return value >= 1_000
-                ? LongNode.valueOf(Math.round(value))
-                : DoubleNode.valueOf(Math.rint(value * 1_000) / 1_000);
+                ? BigDecimal.valueOf(Math.round(value))
+                : BigDecimal.valueOf(Math.rint(value * 1_000) / 1_000);
     }
 
     private double joined(Collection<Cell> nodes, int index) {

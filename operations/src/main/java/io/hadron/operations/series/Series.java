@@ -1,7 +1,6 @@
 package io.hadron.operations.series;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
@@ -45,7 +44,7 @@ public final class Series {
      * Reads the new samples, and returns the points. After five seconds the report falls short, and
      * the next call goes on.
      */
-    public synchronized Report<ObjectNode> update(Call call, Instant from) {
+    public synchronized Report<ChartPoints> update(Call call, Instant from) {
         PartitionOffsets offsets =
                 Deadline.after(PATIENCE)
                         .begin(() -> {
@@ -61,7 +60,7 @@ public final class Series {
         }
         heapBytes = CELL_BYTES * points.cells();
         boolean partial = next < offsets.committedEnd();
-        return Report.of(points.json(from.toEpochMilli(), System.currentTimeMillis()))
+        return Report.of(points.chart(from.toEpochMilli(), System.currentTimeMillis()))
                 .withNoteIf(partial, "The newest samples are not read yet; ask again.")
                 .withShortfallIf(partial, FailureKind.UNAVAILABLE);
     }

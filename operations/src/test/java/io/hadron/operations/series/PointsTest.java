@@ -24,7 +24,7 @@ class PointsTest {
     }
 
     private String line(String name, int nowSecond) {
-        return points.json(1, nowSecond * 1_000L).path("series").path(name).toString();
+        return Json.tree(points.chart(1, nowSecond * 1_000L)).path("series").path(name).toString();
     }
 
     @Test

@@ -4,12 +4,12 @@ import static io.hadron.gateway.admin.ObjectRoutes.DRY_RUN;
 import static io.hadron.gateway.admin.ObjectRoutes.OUTPUT;
 import static io.hadron.gateway.admin.ObjectRoutes.TAKE_OVER;
 
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.link.MirrorResult;
 import io.hadron.operations.link.Mirroring;
 import io.hadron.operations.link.Promotion;
 import io.hadron.operations.link.PromotionResult;
@@ -52,7 +52,7 @@ final class LinkRoutes {
                                 OUTPUT)
                         .alsoAnswers(ObjectRoutes.YAML)
                         .listing()
-                        .handle(LinkRoutes::mirror),
+                        .answers(MirrorResult.class, LinkRoutes::mirror),
                 Route.post("/links/{name}/promote", "Make mirrors writable, all or none.")
                         .command("link promote")
                         .params(STREAM, ACCEPT_LOSS, DRY_RUN)
@@ -60,7 +60,7 @@ final class LinkRoutes {
                         .answers(PromotionResult.class, LinkRoutes::promote));
     }
 
-    private static Answer mirror(Request request) {
+    private static HttpAnswer<MirrorResult> mirror(Request request) {
         var order =
                 new Mirroring.Order(
                         request.path("name"),
@@ -72,7 +72,7 @@ final class LinkRoutes {
                         request.get(ALLOW_DATA_LOSS),
                         request.get(TAKE_OVER));
         if (!ObjectRoutes.wantsYaml(request)) {
-            return Answer.json(
+            return HttpAnswer.json(
                     Mirroring.apply(request, order, request.get(DRY_RUN), _ -> {}).json());
         }
         if (!request.get(DRY_RUN)) {

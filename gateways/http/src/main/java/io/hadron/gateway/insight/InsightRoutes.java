@@ -4,7 +4,7 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.SecurityMode;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
@@ -13,7 +13,10 @@ import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.finding.Finding;
 import io.hadron.operations.finding.Findings;
+import io.hadron.operations.pipeline.ParkedReasons;
 import io.hadron.operations.pipeline.PipelineOperations;
+import io.hadron.operations.pipeline.RecordInstance;
+import io.hadron.operations.series.ChartPoints;
 import io.hadron.operations.series.Series;
 import io.hadron.operations.series.Subject;
 import io.hadron.server.gateway.GatewayHost;
@@ -62,19 +65,21 @@ public final class InsightRoutes {
                                 request -> polls.summary(request, _ -> findings(request))),
                 Route.get("/series", "Return the points of charts; null is a gap.")
                         .params(FROM, OBJECT)
-                        .handle(request -> polls.summary(request, _ -> series(request))),
+                        .answers(
+                                ChartPoints.class,
+                                request -> polls.summary(request, _ -> series(request))),
                 Route.get(
                                 "/pipelines/{namespace}/{name}/failures",
                                 "Count all parked instances by stage and reason.")
                         .params(STAGE)
                         .listing()
-                        .handle(this::failures),
+                        .answers(ParkedReasons.class, this::failures),
                 Route.get(
                                 "/streams/{namespace}/{name}/instances",
                                 "Show the instance of a record in each pipeline of its stream.")
                         .params(PARTITION, OFFSET)
                         .listing()
-                        .handle(InsightRoutes::instances));
+                        .answersList(RecordInstance.class, InsightRoutes::instances));
     }
 
     private Report<List<Finding>> findings(Request request) {
@@ -92,7 +97,7 @@ public final class InsightRoutes {
                         .anyMatch(role -> role.cluster() != RoleSpec.ClusterRight.NONE);
     }
 
-    private Report<?> series(Request request) {
+    private Report<ChartPoints> series(Request request) {
         Subject subject = Subject.parse(request.names(), request.get(OBJECT));
         Instant from = from(request);
         request.charge(BUILD_BYTES);
@@ -100,7 +105,7 @@ public final class InsightRoutes {
                 Series.stepMs(
                         Duration.between(from, Instant.now()),
                         Duration.ofSeconds(host.sampleOften() ? 2 : 10));
-        Report<?> chart =
+        Report<ChartPoints> chart =
                 charts.get(Polls.keyOf(request) + stepMs, () -> new Series(subject, stepMs))
                         .update(request, from);
         charts.trim();
@@ -120,16 +125,16 @@ public final class InsightRoutes {
                 "For instance from=15m.");
     }
 
-    private Answer failures(Request request) throws InterruptedException {
+    private HttpAnswer<ParkedReasons> failures(Request request) throws InterruptedException {
         String pipeline = request.pipeline();
         return polls.figures(
                 request,
                 call -> Report.of(PipelineOperations.failures(call, pipeline, request.get(STAGE))));
     }
 
-    private static Answer instances(Request request) {
+    private static HttpAnswer<List<RecordInstance>> instances(Request request) {
         ObjectRef stream = request.names().ref("Stream", request.stream());
-        return Answer.json(
+        return HttpAnswer.json(
                 PipelineOperations.instancesOf(
                         request, stream, request.get(PARTITION) + "/" + request.get(OFFSET)));
     }
