@@ -1,17 +1,14 @@
 package io.hadron.cli.demo;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Format;
 import io.hadron.cli.output.Output;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +22,24 @@ final class DemoReport {
     private final DemoResult result;
     private final double[] acks;
     private final double[] endToEnd;
+
+    private record Airport(String airport, long flights, double meanDelay) {}
+
+    private record Quantiles(double p50, double p99) {}
+
+    private record Summary(
+            long in,
+            long out,
+            long lost,
+            long duplicates,
+            boolean verified,
+            long outageMs,
+            long restartMs,
+            long recordsPerSecond,
+            Quantiles publishMs,
+            Quantiles endToEndMs,
+            List<Airport> airports,
+            List<String> problems) {}
 
     DemoReport(Session session, DemoResult result) {
         this.session = session;
@@ -42,7 +57,7 @@ final class DemoReport {
     void print(@Nullable Path kept) {
         switch (output.formatOr(Format.TABLE)) {
             case TABLE -> output.print(table() + counts() + next(kept));
-            case JSON, YAML, NDJSON -> output.object(json(), ObjectNode::toString);
+            case JSON, YAML, NDJSON -> output.object(summary(), Json::compact);
         }
         if (!result.isRight()) {
             output.flush();
@@ -58,28 +73,25 @@ final class DemoReport {
         if (busiest.isEmpty() || busiest.getFirst().count() == 1) {
             return "";
         }
-        List<ObjectNode> rows = new ArrayList<>();
-        airports().forEach(row -> rows.add((ObjectNode) row));
         String title =
                 result.input().hasAirports()
                         ? "Busiest airports of departure"
                         : "Most frequent keys";
-        Table table =
+        Table<Airport> table =
                 result.input().hasAirports()
-                        ? new Table(
-                                Column.text("AIRPORT", "airport"),
-                                Column.number("FLIGHTS", "flights"),
-                                new Column(
+                        ? new Table<>(
+                                Column.text("AIRPORT", Airport::airport),
+                                Column.number("FLIGHTS", Airport::flights),
+                                new Column<>(
                                         "MEAN DELAY",
                                         row ->
                                                 String.format(
-                                                        Locale.ROOT,
-                                                        "%.1f min",
-                                                        row.path("meanDelay").asDouble()),
+                                                        Locale.ROOT, "%.1f min", row.meanDelay()),
                                         true))
-                        : new Table(
-                                Column.text("KEY", "airport"), Column.number("RECORDS", "flights"));
-        return "\n" + output.bold(title) + "\n" + table.render(rows);
+                        : new Table<>(
+                                Column.text("KEY", Airport::airport),
+                                Column.number("RECORDS", Airport::flights));
+        return "\n" + output.bold(title) + "\n" + table.render(airports());
     }
 
     private String counts() {
@@ -176,40 +188,33 @@ final class DemoReport {
                 + "  ./hadron sub flights --group delays --count 5\n";
     }
 
-    private ArrayNode airports() {
-        ArrayNode rows = Json.array();
-        for (DelayTable.Row row : result.workers().table().busiest(AIRPORTS)) {
-            rows.addObject()
-                    .put("airport", row.key())
-                    .put("flights", row.count())
-                    .put("meanDelay", Math.round(row.mean() * 100) / 100.0);
-        }
-        return rows;
+    private List<Airport> airports() {
+        return result.workers().table().busiest(AIRPORTS).stream()
+                .map(row ->
+                        new Airport(row.key(), row.count(), Math.round(row.mean() * 100) / 100.0))
+                .toList();
     }
 
-    private ObjectNode json() {
-        ObjectNode node =
-                Json.object()
-                        .put("in", result.records())
-                        .put("out", result.consumed())
-                        .put("lost", result.lost())
-                        .put("duplicates", result.workers().duplicates())
-                        .put("verified", result.isRight())
-                        .put("outageMs", Math.round(result.outage().millis()))
-                        .put("restartMs", result.outage().restartMs())
-                        .put("recordsPerSecond", Math.round(result.records() / result.seconds()));
-        node.set("publishMs", quantiles(acks));
-        node.set("endToEndMs", quantiles(endToEnd));
-        node.set("airports", airports());
-        ArrayNode problems = node.putArray("problems");
-        result.problems().forEach(problems::add);
-        return node;
+    private Summary summary() {
+        return new Summary(
+                result.records(),
+                result.consumed(),
+                result.lost(),
+                result.workers().duplicates(),
+                result.isRight(),
+                Math.round(result.outage().millis()),
+                result.outage().restartMs(),
+                Math.round(result.records() / result.seconds()),
+                quantiles(acks),
+                quantiles(endToEnd),
+                airports(),
+                result.problems());
     }
 
-    private static ObjectNode quantiles(double[] sorted) {
-        return Json.object()
-                .put("p50", rounded(Latencies.quantile(sorted, 0.5)))
-                .put("p99", rounded(Latencies.quantile(sorted, 0.99)));
+    private static Quantiles quantiles(double[] sorted) {
+        return new Quantiles(
+                rounded(Latencies.quantile(sorted, 0.5)),
+                rounded(Latencies.quantile(sorted, 0.99)));
     }
 
     private static double rounded(double value) {

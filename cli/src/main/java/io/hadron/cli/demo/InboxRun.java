@@ -2,14 +2,12 @@ package io.hadron.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.work.CatchUp;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,13 +51,15 @@ final class InboxRun {
     private final Map<String, String> received = new ConcurrentHashMap<>();
     private final AtomicLong calls = new AtomicLong();
 
+    record Tally(int lines, int received, long repeatedCalls, boolean right) {}
+
     InboxRun(DemoCrew crew, List<List<String>> files) {
         this.crew = crew;
         this.files = files;
         total = files.stream().mapToInt(List::size).sum();
     }
 
-    ObjectNode run() throws IOException, InterruptedException {
+    Tally run() throws IOException, InterruptedException {
         HttpServer webhook =
                 HttpServer.create(
                         new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
@@ -115,7 +115,7 @@ final class InboxRun {
         }
     }
 
-    private ObjectNode check() {
+    private Tally check() {
         Map<String, List<String>> stored = new HashMap<>();
         try (Reader reader = CatchUp.open(crew.client(), "lines", 0)) {
             for (Message line = CatchUp.next(reader, crew.timeout());
@@ -140,10 +140,6 @@ final class InboxRun {
                                 + Figures.count(repeats)
                                 + " calls, each with its first Idempotency-Key."
                         : "\n  The lines in the stream or at the webhook differ from the files.");
-        return Json.object()
-                .put("lines", total)
-                .put("received", received.size())
-                .put("repeatedCalls", repeats)
-                .put("right", right);
+        return new Tally(total, received.size(), repeats, right);
     }
 }

@@ -2,12 +2,12 @@ package io.hadron.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.demo.kafka.KafkaApplication;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.WarningLog;
+import io.hadron.operations.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,8 +36,8 @@ final class KafkaDemoCommand extends CliCommand {
         boolean right = false;
         session.say("Starting " + NODES + " nodes ...");
         try (DemoNode cluster = DemoNode.startWithKafka(data, NODES)) {
-            ObjectNode result = new KafkaRun(session, flights).run(cluster);
-            right = result.path("right").asBoolean();
+            KafkaRun.Tally result = new KafkaRun(session, flights).run(cluster);
+            right = result.right();
             session.output().object(result, KafkaDemoCommand::verdict);
             session.output().flush();
             if (right) {
@@ -51,9 +51,9 @@ final class KafkaDemoCommand extends CliCommand {
         }
     }
 
-    private static String verdict(ObjectNode result) {
-        return result.path("right").asBoolean()
+    private static String verdict(KafkaRun.Tally result) {
+        return result.right()
                 ? "\nNo flight was lost or repeated, and the flights of each airport kept their order.\n"
-                : "\nWRONG: " + result + "\n";
+                : "\nWRONG: " + Json.compact(result) + "\n";
     }
 }

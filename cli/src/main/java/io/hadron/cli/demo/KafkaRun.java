@@ -1,13 +1,11 @@
 package io.hadron.cli.demo;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.demo.kafka.KafkaApplication;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
-import io.hadron.operations.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +33,20 @@ final class KafkaRun {
     private final List<Map.Entry<String, String>> consumed = new ArrayList<>();
     private final long deadlineNanos = System.nanoTime() + LIMIT.toNanos();
 
+    record Tally(
+            String client,
+            String killedNode,
+            int produced,
+            int consumed,
+            int stored,
+            boolean right) {}
+
     KafkaRun(Session session, List<Map.Entry<String, String>> flights) {
         this.session = session;
         this.flights = flights;
     }
 
-    ObjectNode run(DemoNode cluster) throws InterruptedException, ExecutionException {
+    Tally run(DemoNode cluster) throws InterruptedException, ExecutionException {
         String version = KafkaApplication.clientVersion();
         session.say(
                 "Kafka's Java client "
@@ -70,15 +76,13 @@ final class KafkaRun {
                             "Hadron's client reads %,d flights from the stream %s",
                             stored.size(), STREAM));
             Map<String, List<String>> expected = byKey(flights);
-            return Json.object()
-                    .put("client", version)
-                    .put("killedNode", kill.node())
-                    .put("produced", sent.size())
-                    .put("consumed", consumed.size())
-                    .put("stored", stored.size())
-                    .put(
-                            "right",
-                            byKey(consumed).equals(expected) && byKey(stored).equals(expected));
+            return new Tally(
+                    version,
+                    kill.node(),
+                    sent.size(),
+                    consumed.size(),
+                    stored.size(),
+                    byKey(consumed).equals(expected) && byKey(stored).equals(expected));
         }
     }
 

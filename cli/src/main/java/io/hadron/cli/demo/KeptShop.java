@@ -6,7 +6,6 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.util.List;
@@ -16,6 +15,8 @@ import java.util.concurrent.FutureTask;
 /** Runs the shop on a node of its own, until the user stops it. */
 record KeptShop(Session session, DemoNode node) {
     private static final long STOP_SECONDS = 30;
+
+    private record Addresses(String console, String url, long pid) {}
 
     void run() throws IOException, InterruptedException {
         startMetrics();
@@ -40,10 +41,7 @@ record KeptShop(Session session, DemoNode node) {
         String console = "http://127.0.0.1:" + node.httpPort() + "/console/";
         session.output()
                 .object(
-                        Json.object()
-                                .put("console", console)
-                                .put("url", node.url())
-                                .put("pid", node.pid()),
+                        new Addresses(console, node.url(), node.pid()),
                         _ ->
                                 "\nConsole:   "
                                         + console

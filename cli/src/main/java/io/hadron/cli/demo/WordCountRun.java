@@ -29,12 +29,14 @@ final class WordCountRun {
     private final DemoCrew crew;
     private final List<List<String>> files;
 
+    record Tally(int tasks, long doneAtKill, int words, boolean right) {}
+
     WordCountRun(DemoCrew crew, List<List<String>> files) {
         this.crew = crew;
         this.files = files;
     }
 
-    ObjectNode run() throws IOException, InterruptedException {
+    Tally run() throws IOException, InterruptedException {
         ObjectNode expected = writeRoutes();
         crew.say(
                 "\n2. A job counts words: the airports of these flights, one task for each file\n");
@@ -55,11 +57,7 @@ final class WordCountRun {
                                 + expected.size()
                                 + " words."
                         : "  The counts differ.");
-        return Json.object()
-                .put("tasks", files.size())
-                .put("doneAtKill", done)
-                .put("words", calm.size())
-                .put("right", right);
+        return new Tally(files.size(), done, calm.size(), right);
     }
 
     /** Returns the true counts. */

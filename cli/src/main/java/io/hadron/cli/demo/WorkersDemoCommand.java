@@ -2,7 +2,6 @@ package io.hadron.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
@@ -24,6 +23,12 @@ final class WorkersDemoCommand extends CliCommand {
     private static final int FILES = 20;
     private static final int LINES = 150;
 
+    private record Tally(
+            InboxRun.Tally webhook,
+            WordCountRun.Tally wordCount,
+            int killedWorkers,
+            boolean right) {}
+
     @Override
     protected int run(Session session) throws Exception {
         List<List<String>> files =
@@ -35,18 +40,16 @@ final class WorkersDemoCommand extends CliCommand {
         Path data = Files.createTempDirectory("hadron-demo-").resolve("node-1");
         boolean right = false;
         try (DemoNode node = DemoCommand.start(session, data, 1)) {
-            ObjectNode result = Json.object();
+            Tally result;
             // The folder lies in the node's, which is deleted after Ctrl-C too.
             try (DemoCrew crew = new DemoCrew(session, node.url(), data.resolve("workers"))) {
                 crew.start(3);
-                result.set("webhook", new InboxRun(crew, files).run());
-                result.set("wordCount", new WordCountRun(crew, files).run());
-                result.put("killedWorkers", crew.killed());
+                InboxRun.Tally webhook = new InboxRun(crew, files).run();
+                WordCountRun.Tally words = new WordCountRun(crew, files).run();
+                result = new Tally(webhook, words, crew.killed(), webhook.right() && words.right());
             }
-            right =
-                    result.at("/webhook/right").asBoolean()
-                            && result.at("/wordCount/right").asBoolean();
-            session.output().object(result.put("right", right), WorkersDemoCommand::verdict);
+            right = result.right();
+            session.output().object(result, WorkersDemoCommand::verdict);
             session.output().flush();
             if (right) {
                 node.stopAndDelete();
@@ -59,11 +62,11 @@ final class WorkersDemoCommand extends CliCommand {
         }
     }
 
-    private static String verdict(ObjectNode result) {
-        return result.path("right").asBoolean()
+    private static String verdict(Tally result) {
+        return result.right()
                 ? "\n"
-                        + result.path("killedWorkers")
+                        + result.killedWorkers()
                         + " workers were killed. No line was lost, and no word was counted twice.\n"
-                : "\nWRONG: " + result + "\n";
+                : "\nWRONG: " + Json.compact(result) + "\n";
     }
 }

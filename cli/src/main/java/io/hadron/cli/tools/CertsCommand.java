@@ -1,14 +1,12 @@
 package io.hadron.cli.tools;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.client.NodeAddress;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.proto.tls.TlsFileException;
 import io.hadron.server.certs.CertificateFolder;
@@ -28,6 +26,17 @@ import picocli.CommandLine.Parameters;
         description = "Create and renew certificates for TLS.",
         subcommands = CertsCommand.Create.class)
 public final class CertsCommand {
+    private record Row(
+            String kind,
+            String name,
+            List<String> hosts,
+            String certificate,
+            String key,
+            Instant expires,
+            boolean renewed) {}
+
+    private record Created(String ca, String caKey, String secretFile, List<Row> certificates) {}
+
     @Command(
             name = "create",
             description = {
@@ -35,19 +44,19 @@ public final class CertsCommand {
                 "hadron certs create certs --node a.example.org --node b.example.org,10.0.0.2"
             })
     static final class Create extends CliCommand {
-        private static final Table TABLE =
-                new Table(
-                        Column.text("KIND", "kind"),
-                        new Column(
+        private static final Table<Row> TABLE =
+                new Table<>(
+                        Column.text("KIND", Row::kind),
+                        new Column<>(
                                 "FOR",
                                 row ->
-                                        row.path("hosts").isEmpty()
-                                                ? row.path("name").asText()
-                                                : String.join(",", Json.texts(row.path("hosts"))),
+                                        row.hosts().isEmpty()
+                                                ? row.name()
+                                                : String.join(",", row.hosts()),
                                 false),
-                        Column.text("EXPIRES", "expires"),
-                        Column.flag("RENEWED", "renewed"),
-                        Column.text("CERTIFICATE", "certificate"));
+                        Column.text("EXPIRES", Row::expires),
+                        Column.flag("RENEWED", Row::renewed),
+                        Column.text("CERTIFICATE", Row::certificate));
 
         @Parameters(index = "0", paramLabel = "DIR", description = "The directory for the files.")
         private String directory = "";
@@ -84,13 +93,13 @@ public final class CertsCommand {
             }
             CertificateFolder folder = new CertificateFolder(session.env().path(directory));
             List<CertificateFolder.Issued> issued = create(folder);
-            ObjectNode result =
-                    Json.object()
-                            .put("ca", folder.authority().toString())
-                            .put("caKey", folder.authorityKey().toString())
-                            .put("secretFile", folder.secret().toString());
-            List<ObjectNode> rows = issued.stream().map(Create::row).toList();
-            result.putArray("certificates").addAll(rows);
+            List<Row> rows = issued.stream().map(Create::row).toList();
+            Created result =
+                    new Created(
+                            folder.authority().toString(),
+                            folder.authorityKey().toString(),
+                            folder.secret().toString(),
+                            rows);
             session.output().object(result, _ -> TABLE.render(rows));
             session.output().flush();
             session.say(nextSteps(folder, issued));
@@ -127,16 +136,15 @@ public final class CertsCommand {
             }
         }
 
-        private static ObjectNode row(CertificateFolder.Issued issued) {
-            ObjectNode row =
-                    Json.object()
-                            .put("kind", issued.hosts().isEmpty() ? "client" : "node")
-                            .put("name", issued.name());
-            issued.hosts().forEach(row.putArray("hosts")::add);
-            return row.put("certificate", issued.certificate().toString())
-                    .put("key", issued.key().toString())
-                    .put("expires", issued.expires().toString())
-                    .put("renewed", issued.renewed());
+        private static Row row(CertificateFolder.Issued issued) {
+            return new Row(
+                    issued.hosts().isEmpty() ? "client" : "node",
+                    issued.name(),
+                    issued.hosts(),
+                    issued.certificate().toString(),
+                    issued.key().toString(),
+                    issued.expires(),
+                    issued.renewed());
         }
 
         private static String nextSteps(

@@ -1,6 +1,7 @@
 package io.hadron.cli.tools;
 
-import java.util.Locale;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hadron.operations.Json;
 
 /**
  * The result of one check of the local environment.
@@ -10,15 +11,16 @@ import java.util.Locale;
  * @param found description of the finding
  * @param advice what to do; empty = nothing
  */
-record Check(String name, State state, String found, String advice) {
+record Check(@JsonProperty("check") String name, State state, String found, String advice) {
     /** Result of a check. */
     enum State {
         OK,
         WARN,
         FAIL;
 
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
+        @Override
+        public String toString() {
+            return Json.word(this);
         }
     }
 

@@ -1,19 +1,17 @@
 package io.hadron.cli.tools;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Contexts;
 import io.hadron.cli.session.Credentials;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.Target;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.client.ClientOptions;
 import io.hadron.client.HadronException;
 import io.hadron.core.model.Names;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import java.io.IOException;
@@ -35,29 +33,36 @@ import picocli.CommandLine.Parameters;
             ContextCommand.DeleteContext.class
         })
 public final class ContextCommand {
+    private record Row(
+            String name,
+            boolean current,
+            @Nullable String url,
+            @Nullable String namespace,
+            boolean hasToken) {}
+
     @Command(name = "list", aliases = "ls", description = "List contexts; * marks the current one.")
     static final class ListContexts extends CliCommand {
-        private static final Table TABLE =
-                new Table(
-                        new Column("", row -> row.path("current").asBoolean() ? "*" : "", false),
-                        Column.text("NAME", "name"),
-                        Column.text("URL", "url"),
-                        Column.text("NAMESPACE", "namespace"),
-                        Column.flag("TOKEN", "hasToken"));
+        private static final Table<Row> TABLE =
+                new Table<>(
+                        new Column<>("", row -> row.current() ? "*" : "", false),
+                        Column.text("NAME", Row::name),
+                        Column.text("URL", Row::url),
+                        Column.text("NAMESPACE", Row::namespace),
+                        Column.flag("TOKEN", Row::hasToken));
 
         @Override
         protected int run(Session session) {
             Contexts contexts = Contexts.load(session.env());
-            List<ObjectNode> rows = new ArrayList<>();
+            List<Row> rows = new ArrayList<>();
             contexts.all()
                     .forEach((name, context) ->
                             rows.add(
-                                    Json.object()
-                                            .put("name", name)
-                                            .put("current", name.equals(contexts.current()))
-                                            .put("url", context.url())
-                                            .put("namespace", context.namespace())
-                                            .put("hasToken", context.presented().hasToken())));
+                                    new Row(
+                                            name,
+                                            name.equals(contexts.current()),
+                                            context.url(),
+                                            context.namespace(),
+                                            context.presented().hasToken())));
             session.output().rows(rows, TABLE);
             return ExitCode.OK;
         }
