@@ -5,40 +5,48 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.connector.ConnectorText;
 import io.hadron.cli.group.GroupText;
 import io.hadron.cli.job.JobText;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.pipeline.PipelineText;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.fields.NamespaceFields;
+import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.Dedupe;
+import io.hadron.ddl.SpecView;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.connector.AccountStatus;
-import io.hadron.operations.connector.ConnectorRow;
-import io.hadron.operations.group.GroupDetails;
-import io.hadron.operations.job.JobRow;
-import io.hadron.operations.pipeline.PipelineStatus;
+import io.hadron.operations.schema.NamespaceStatus;
+import io.hadron.operations.schema.ObjectDetails;
 import io.hadron.operations.schema.ObjectOperations;
+import io.hadron.operations.schema.ObjectStatus;
+import io.hadron.operations.schema.StoredObject;
+import io.hadron.operations.schema.StreamStatus;
+import io.hadron.operations.schema.StreamStatus.Partition;
+import io.hadron.operations.schema.ZonedScheduleStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "describe", description = "Show an object and its state.")
 public final class DescribeCommand extends CliCommand {
-    private static final List<Column> PARTITIONS =
+    private static final List<Column<Partition>> PARTITIONS =
             List.of(
-                    Column.number("PARTITION", "partition"),
-                    Column.text("LEADER", "leader"),
-                    Column.number("TERM", "term"),
-                    Column.flag("SERVING", "serving"),
-                    Column.number("FIRST", "lowMark"),
-                    Column.number("END", "committedEnd"),
-                    Column.bytes("SIZE", "sizeBytes"));
+                    Column.number("PARTITION", Partition::partition),
+                    Column.text("LEADER", Partition::leader),
+                    Column.number("TERM", Partition::term),
+                    Column.flag("SERVING", Partition::serving),
+                    Column.number("FIRST", Partition::lowMark),
+                    Column.number("END", Partition::committedEnd),
+                    Column.bytes("SIZE", Partition::sizeBytes));
 
     @Parameters(paramLabel = "KIND/NS/NAME", arity = "1..2", description = "The object.")
     private List<String> words = new ArrayList<>();
@@ -50,97 +58,95 @@ public final class DescribeCommand extends CliCommand {
             throw OperationFailure.usage(
                     "describe takes one object", "hadron describe Stream/shop/orders");
         }
-        StringBuilder status = new StringBuilder();
-        ObjectNode object =
-                ObjectOperations.describe(
-                        session, refs.getFirst(), typed -> status.append(statusText(typed)));
-        session.output().object(object, node -> text(node) + status);
+        session.output()
+                .object(ObjectOperations.describe(session, refs.getFirst()), DescribeCommand::text);
         return ExitCode.OK;
     }
 
-    private static String text(ObjectNode node) {
+    private static String text(ObjectDetails details) {
+        StoredObject object = details.object();
         StringBuilder out = new StringBuilder();
-        String namespace = node.path("namespace").asText();
-        out.append(node.path("kind").asText())
+        String namespace = object.namespace();
+        out.append(object.kind())
                 .append(' ')
                 .append(namespace.isEmpty() ? "" : namespace + "/")
-                .append(node.path("name").asText())
+                .append(object.name())
                 .append("   id ")
-                .append(node.path("id").asText())
+                .append(object.id())
                 .append(", revision ")
-                .append(node.path("revision").asText());
-        if (!node.path("branch").asText().isEmpty()) {
+                .append(object.revision());
+        if (!object.branch().isEmpty()) {
             out.append(", managed by ")
-                    .append(node.path("branch").asText())
+                    .append(object.branch())
                     .append(" at ")
-                    .append(node.path("branchRevision").asText());
+                    .append(object.branchRevision());
         }
         out.append('\n');
-        fields(out, node.path("labels"), "label ");
-        fields(out, node.path("spec"), "");
-        JsonNode status = node.path("status");
-        if (node.path("kind").asText().equals("Group")) {
-            return out.toString();
-
-        } else if (node.path("kind").asText().equals("Schedule")) {
-            out.append('\n').append(ScheduleText.of(status));
-        } else if (status.has("diskUsedBytes")) {
-            out.append('\n').append(diskUse(node)).append('\n');
-        } else if (status.path("partitions").isArray()) {
-            List<JsonNode> rows = new ArrayList<>();
-            status.path("partitions").forEach(rows::add);
-            out.append(horizon(node)).append('\n').append(partitions(rows));
-        }
-        status.path("owned")
-                .forEach(part -> out.append("  owns ").append(part.asText()).append('\n'));
-        return out.toString();
+        fields(out, Json.tree(object.labels()), "label ");
+        fields(out, Json.tree(object.spec()), "");
+        return out + status(details.status(), object.specView());
     }
 
-    private static String statusText(Object status) {
+    private static String status(ObjectStatus status, SpecView spec) {
         return switch (status) {
-            case GroupDetails group -> "\n" + GroupText.of(group);
-            case PipelineStatus pipeline -> "\n" + PipelineText.of(pipeline);
-            case ConnectorRow connector -> "\n" + ConnectorText.of(connector);
-            case JobRow job -> "\n" + JobText.of(job);
-            case AccountStatus account -> "\n" + ConnectorText.account(account);
-            default -> "";
+            case NamespaceStatus use -> "\n" + diskUse(spec, use.diskUsedBytes()) + "\n";
+            case StreamStatus(var partitions, var ids) ->
+                    horizon(ids, spec) + "\n" + partitions(partitions);
+            case ZonedScheduleStatus schedule -> "\n" + ScheduleText.of(schedule);
+            case ObjectStatus.OfGroup(var group) -> "\n" + GroupText.of(group);
+            case ObjectStatus.OfPipeline(var pipeline) -> "\n" + PipelineText.of(pipeline);
+            case ObjectStatus.OfConnector(var connector, var owned) ->
+                    owns(owned) + "\n" + ConnectorText.of(connector);
+            case ObjectStatus.OfJob(var job, var owned) -> owns(owned) + "\n" + JobText.of(job);
+            case ObjectStatus.OfAccount(var account, var owned) ->
+                    owns(owned) + "\n" + ConnectorText.account(account);
+            case ObjectStatus.OfPlugin(var owned) -> owns(owned);
+            case ObjectStatus.Empty _ -> "";
         };
     }
 
-    static String diskUse(JsonNode namespace) {
-        return "uses "
-                + Figures.size(namespace.at("/status/diskUsedBytes").asLong())
-                + " of its disk quota of "
-                + namespace.at("/spec/quota/disk").asText();
+    private static String owns(List<String> objects) {
+        return objects.stream().map(name -> "  owns " + name + "\n").collect(Collectors.joining());
     }
 
-    private static String partitions(List<JsonNode> rows) {
-        List<Column> columns = new ArrayList<>(PARTITIONS);
-        if (rows.stream().anyMatch(row -> row.has("compactedTo"))) {
-            columns.add(Column.number("COMPACTED TO", "compactedTo"));
-            columns.add(Column.number("TOMBSTONES REMOVED TO", "tombstonesRemovedTo"));
+    static String diskUse(SpecView namespace, long usedBytes) {
+        return "uses "
+                + Figures.size(usedBytes)
+                + " of its disk quota of "
+                + namespace.text(NamespaceFields.QUOTA_DISK);
+    }
+
+    private static String partitions(List<Partition> rows) {
+        List<Column<Partition>> columns = new ArrayList<>(PARTITIONS);
+        if (rows.stream().anyMatch(row -> row.compactedTo() != null)) {
+            columns.add(
+                    Column.number(
+                            "COMPACTED TO",
+                            row -> Objects.requireNonNullElse(row.compactedTo(), 0L)));
+            columns.add(
+                    Column.number(
+                            "TOMBSTONES REMOVED TO",
+                            row -> Objects.requireNonNullElse(row.tombstonesRemovedTo(), 0L)));
         }
-        if (rows.stream().anyMatch(row -> row.path("dormant").asBoolean())) {
-            columns.add(Column.flag("DORMANT", "dormant"));
+        if (rows.stream().anyMatch(Partition::dormant)) {
+            columns.add(Column.flag("DORMANT", Partition::dormant));
         }
-        return new Table(columns.toArray(Column[]::new)).render(rows);
+        return new Table<>(columns).render(rows);
     }
 
     /** Returns the line that tells how far back an OutTable stream knows its ids. */
-    private static String horizon(JsonNode stream) {
-        JsonNode ids = stream.path("status").path("ids");
-        if (ids.isMissingNode()) {
+    private static String horizon(StreamStatus.@Nullable Ids ids, SpecView spec) {
+        if (ids == null) {
             return "";
         }
-        boolean integers =
-                stream.path("spec").path("dedupe").path("ids").asText().equals("integer");
-        long floor = ids.path("floor").asLong();
+        boolean integers = spec.is(StreamFields.IDS, Dedupe.IdKind.INTEGER);
+        long floor = ids.floor();
         String forgotten =
                 integers
                         ? "ids below " + floor
                         : "unknown ids of records before " + Instant.ofEpochMilli(floor);
         return "  remembered: "
-                + Figures.count(ids.path("entries").asLong())
+                + Figures.count(ids.entries())
                 + (integers ? " runs of ids; " : " ids; ")
                 + (floor == 0 ? "none forgotten yet" : forgotten + " are too old")
                 + "\n";

@@ -1,18 +1,27 @@
 package io.hadron.cli.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Format;
 import io.hadron.cli.output.Output;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.core.fields.GroupFields;
+import io.hadron.core.fields.IssuerFields;
+import io.hadron.core.fields.LinkFields;
+import io.hadron.core.fields.NamespaceFields;
+import io.hadron.core.fields.PipelineFields;
+import io.hadron.core.fields.RoleFields;
+import io.hadron.core.fields.StageFields;
+import io.hadron.core.fields.StreamFields;
+import io.hadron.ddl.SpecView;
+import io.hadron.ddl.WorkFields;
 import io.hadron.operations.ObjectNames;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.schema.NamespaceStatus;
 import io.hadron.operations.schema.ObjectOperations;
+import io.hadron.operations.schema.ObjectRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,13 +39,13 @@ import picocli.CommandLine.Parameters;
             "-o yaml prints documents for apply."
         })
 public final class GetCommand extends CliCommand {
-    private static final Table TABLE =
-            new Table(
-                    Column.text("KIND", "kind"),
-                    Column.text("NAMESPACE", "namespace"),
-                    Column.text("NAME", "name"),
-                    new Column("SPEC", GetCommand::brief, false),
-                    Column.text("BRANCH", "branch"));
+    private static final Table<ObjectRow> TABLE =
+            new Table<>(
+                    Column.text("KIND", row -> row.object().kind()),
+                    Column.text("NAMESPACE", row -> row.object().namespace()),
+                    Column.text("NAME", row -> row.object().name()),
+                    new Column<>("SPEC", GetCommand::brief, false),
+                    Column.text("BRANCH", row -> row.object().branch()));
 
     @Parameters(
             paramLabel = "KIND [NAME...] | KIND/NS/NAME...",
@@ -64,7 +73,7 @@ public final class GetCommand extends CliCommand {
             output.print(ObjectOperations.documents(objects));
             return ExitCode.OK;
         }
-        List<ObjectNode> rows = objects.stream().map(ObjectJson::of).toList();
+        List<ObjectRow> rows = objects.stream().map(ObjectRow::of).toList();
         if (!isList && rows.size() == 1 && output.format() == Format.JSON) {
             output.object(rows.getFirst(), Objects::toString);
         } else {
@@ -79,106 +88,102 @@ public final class GetCommand extends CliCommand {
     }
 
     /** Returns a short form of the specification, for tables. */
-    private static String brief(JsonNode node) {
-        JsonNode spec = node.path("spec");
-        return switch (node.path("kind").asText()) {
+    private static String brief(ObjectRow row) {
+        SpecView spec = row.object().specView();
+        return switch (row.object().kind()) {
             case "Stream" ->
-                    spec.path("partitions").asText()
+                    spec.text(StreamFields.PARTITIONS)
                             + " partitions, "
-                            + spec.path("replicas").asText()
+                            + spec.text(StreamFields.REPLICAS)
                             + " replicas"
-                            + retention(spec.path("retention"))
-                            + mirror(spec.path("mirror"));
+                            + retention(spec)
+                            + mirror(spec);
             case "Schedule" -> ScheduleText.brief(spec);
-            case "Link" -> spec.path("url").asText();
+            case "Link" -> spec.text(LinkFields.URL);
             case "Group" ->
                     "on "
-                            + spec.path("stream").asText()
+                            + spec.text(GroupFields.STREAM)
                             + ", ordering "
-                            + spec.path("ordering").asText()
-                            + (spec.has("mirror") ? ", follows the source" : "")
-                            + (spec.has("deadLetter")
-                                    ? ", dead letters to " + spec.path("deadLetter").asText()
+                            + spec.text(GroupFields.ORDERING)
+                            + (spec.has(GroupFields.MIRROR) ? ", follows the source" : "")
+                            + (spec.has(GroupFields.DEAD_LETTER)
+                                    ? ", dead letters to " + spec.text(GroupFields.DEAD_LETTER)
                                     : "");
             case "Pipeline" ->
                     "on "
-                            + spec.path("input").asText()
+                            + spec.text(PipelineFields.INPUT)
                             + ", stages "
-                            + String.join(
-                                    ", ",
-                                    spec.path("stages")
-                                            .valueStream()
-                                            .map(stage -> stage.path("name").asText())
-                                            .toList());
-            case "Namespace" -> quota(node);
+                            + spec.items(PipelineFields.STAGES).stream()
+                                    .map(stage -> stage.text(StageFields.NAME))
+                                    .collect(Collectors.joining(", "));
+            case "Namespace" ->
+                    quota(
+                            spec,
+                            row.status() instanceof NamespaceStatus use ? use.diskUsedBytes() : 0);
             case "Connector", "Job", "Account", "Plugin" -> work(spec);
-            case "Role" -> role(node);
+            case "Role" -> role(spec, row.object().id() == 0);
             case "Issuer" ->
-                    spec.path("issuer").asText() + ", audience " + spec.path("audience").asText();
+                    spec.text(IssuerFields.ISSUER)
+                            + ", audience "
+                            + spec.text(IssuerFields.AUDIENCE);
             default -> "";
         };
     }
 
-    private static String mirror(JsonNode mirror) {
-        if (mirror.has("link")) {
+    private static String mirror(SpecView spec) {
+        if (spec.has(StreamFields.MIRROR_LINK)) {
             return ", mirrors "
-                    + mirror.path("stream").asText()
+                    + spec.text(StreamFields.MIRROR_STREAM)
                     + " of "
-                    + mirror.path("link").asText();
+                    + spec.text(StreamFields.MIRROR_LINK);
         }
-        return mirror.has("restore") ? ", being restored" : "";
+        return spec.has(StreamFields.MIRROR_RESTORE) ? ", being restored" : "";
     }
 
-    private static String work(JsonNode spec) {
+    private static String work(SpecView spec) {
         return Stream.of(
-                        "stage",
-                        "run",
-                        "source",
-                        "sink",
-                        "input",
-                        "output",
-                        "endpoint",
-                        "region",
-                        "rate",
-                        "sha256")
+                        WorkFields.STAGE,
+                        WorkFields.RUN,
+                        WorkFields.SOURCE,
+                        WorkFields.SINK,
+                        WorkFields.INPUT,
+                        WorkFields.OUTPUT,
+                        WorkFields.ENDPOINT,
+                        WorkFields.REGION,
+                        WorkFields.RATE,
+                        WorkFields.SHA256)
                 .filter(spec::has)
                 .map(field ->
-                        field
+                        field.path().getLast()
                                 + " "
-                                + spec.path(field)
-                                        .asText()
+                                + spec.text(field)
                                         .replaceFirst("([0-9a-f]{12})[0-9a-f]{52}$", "$1"))
                 .collect(Collectors.joining(", "));
     }
 
-    private static String role(JsonNode role) {
-        JsonNode spec = role.path("spec");
-        int rules = spec.path("allow").size();
-        String allow =
-                role.path("id").asLong() == 0
-                        ? "built in"
-                        : rules + (rules == 1 ? " rule" : " rules");
+    private static String role(SpecView spec, boolean builtIn) {
+        int rules = spec.items(RoleFields.ALLOW).size();
+        String allow = builtIn ? "built in" : rules + (rules == 1 ? " rule" : " rules");
         return allow
                 + ", cluster "
-                + spec.path("cluster").asText()
-                + (spec.has("quota") ? ", with a quota" : "");
+                + spec.text(RoleFields.CLUSTER)
+                + (spec.has(RoleFields.QUOTA) ? ", with a quota" : "");
     }
 
-    private static String retention(JsonNode retention) {
-        String time = retention.path("time").asText("");
-        String size = retention.path("size").asText("");
+    private static String retention(SpecView spec) {
+        String time = spec.text(StreamFields.RETENTION_TIME);
+        String size = spec.text(StreamFields.RETENTION_SIZE);
         String both = time + (time.isEmpty() || size.isEmpty() ? "" : " or ") + size;
         return both.isEmpty() ? ", kept forever" : ", kept " + both;
     }
 
-    private static String quota(JsonNode namespace) {
-        JsonNode quota = namespace.at("/spec/quota");
+    private static String quota(SpecView spec, long usedBytes) {
         List<String> parts = new ArrayList<>();
-        if (quota.has("partitions")) {
-            parts.add("at most " + quota.path("partitions").asText() + " partitions");
+        if (spec.has(NamespaceFields.QUOTA_PARTITIONS)) {
+            parts.add("at most " + spec.text(NamespaceFields.QUOTA_PARTITIONS) + " partitions");
         }
-        if (quota.has("disk")) {
-            parts.add(DescribeCommand.diskUse(namespace));
+        if (spec.has(NamespaceFields.QUOTA_DISK)) {
+            parts.add(DescribeCommand.diskUse(spec, usedBytes));
         }
         return String.join(", ", parts);
     }

@@ -1,10 +1,10 @@
 package io.hadron.cli.schema;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.schema.ScheduleChange;
 import io.hadron.operations.schema.ScheduleOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -21,13 +21,13 @@ import picocli.CommandLine.Parameters;
 public final class ScheduleCommand {
     private ScheduleCommand() {}
 
-    private static int show(Session session, ObjectNode schedule, String unchanged) {
+    private static int show(Session session, ScheduleChange schedule, String unchanged) {
         session.output()
                 .object(
                         schedule,
-                        node ->
-                                (node.path("changed").asBoolean() ? "" : unchanged + "\n")
-                                        + ScheduleText.of(node.path("status")));
+                        now ->
+                                (now.changed() ? "" : unchanged + "\n")
+                                        + ScheduleText.of(now.status()));
         return ExitCode.OK;
     }
 

@@ -1,64 +1,62 @@
 package io.hadron.cli.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.operations.schema.ScheduleJson;
+import io.hadron.core.fields.ScheduleFields;
+import io.hadron.ddl.SpecView;
+import io.hadron.operations.schema.ScheduleStatus;
+import io.hadron.operations.schema.TriggeredEvent;
+import io.hadron.operations.schema.ZonedScheduleStatus;
+import java.util.Objects;
 
 /** Schedules as text. */
 final class ScheduleText {
     private ScheduleText() {}
 
-    static String brief(JsonNode spec) {
+    static String brief(SpecView spec) {
         return "%s in %s, %s to %s"
                 .formatted(
-                        spec.path("cron").asText(),
-                        spec.path("zone").asText(),
-                        spec.path("type").asText(),
-                        spec.path("stream").asText());
+                        spec.text(ScheduleFields.CRON),
+                        spec.text(ScheduleFields.ZONE),
+                        spec.text(ScheduleFields.TYPE),
+                        spec.text(ScheduleFields.STREAM));
     }
 
-    static String triggered(JsonNode event) {
+    static String triggered(TriggeredEvent event) {
         return "Appended the event %s to %s, at offset %s of partition %s.\n"
-                .formatted(
-                        event.path("id").asText(),
-                        event.path("stream").asText(),
-                        event.path("offset"),
-                        event.path("partition"));
+                .formatted(event.id(), event.stream(), event.offset(), event.partition());
     }
 
-    static String of(JsonNode status) {
-        StringBuilder out = new StringBuilder("State: ").append(status.path("state").asText());
-        if (status.hasNonNull("overdueSince")) {
-            out.append(" since ").append(status.path("overdueSince").asText());
+    static String of(ZonedScheduleStatus zoned) {
+        ScheduleStatus status = zoned.schedule();
+        StringBuilder out = new StringBuilder("State: ").append(status.state());
+        if (status.overdueSince() != null) {
+            out.append(" since ").append(status.overdueSince());
         }
-        if (status.hasNonNull("pausedSince")) {
-            out.append(status.path("state").asText().equals("paused") ? "" : ", paused")
+        if (status.pausedSince() != null) {
+            out.append(status.state().equals("paused") ? "" : ", paused")
                     .append(" since ")
-                    .append(status.path("pausedSince").asText());
+                    .append(status.pausedSince());
         }
-        if (!status.path("problem").asText().isEmpty()) {
-            out.append(": ").append(status.path("problem").asText());
+        if (!status.problem().isEmpty()) {
+            out.append(": ").append(status.problem());
         }
-        if (status.hasNonNull("lastOffset")) {
+        if (status.lastOffset() != null) {
             out.append(
                     "\nLast event: %s, at offset %s of partition %s"
                             .formatted(
-                                    status.path("last").asText("of an earlier revision"),
-                                    status.path("lastOffset"),
-                                    status.path("partition")));
+                                    Objects.toString(status.last(), "of an earlier revision"),
+                                    status.lastOffset(),
+                                    status.partition()));
         }
-        if (status.hasNonNull("skippedFrom")) {
+        if (status.skippedFrom() != null) {
             out.append(
                     "\nSkipped times: %s, from %s on"
-                            .formatted(
-                                    ScheduleJson.skipped(status),
-                                    status.path("skippedFrom").asText()));
+                            .formatted(status.skippedText(), status.skippedFrom()));
         }
         out.append(
-                status.path("paused").asBoolean()
+                status.paused()
                         ? "\nNext times: none until hadron schedule resume\n"
                         : "\nNext times:\n");
-        status.path("nextLocal")
-                .forEach(time -> out.append("  ").append(time.asText()).append('\n'));
+        zoned.nextLocal().forEach(time -> out.append("  ").append(time).append('\n'));
         return out.toString();
     }
 }

@@ -1,10 +1,10 @@
 package io.hadron.cli.schema;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.schema.WaitResult;
 import io.hadron.operations.schema.Waiting;
 import io.hadron.operations.schema.WantedState;
 import picocli.CommandLine.Command;
@@ -36,17 +36,11 @@ public final class WaitCommand extends CliCommand {
 
     @Override
     protected int run(Session session) throws Exception {
-        ObjectNode result =
+        WaitResult result =
                 new Waiting(session, wanted)
                         .await(session.names(), object, new Reminder(session)::waiting);
         session.output()
-                .object(
-                        result,
-                        node ->
-                                node.path("object").asText()
-                                        + " is "
-                                        + node.path("state").asText()
-                                        + ".\n");
+                .object(result, reached -> reached.object() + " is " + reached.state() + ".\n");
         return ExitCode.OK;
     }
 }

@@ -401,7 +401,7 @@ class OperatorTest extends WithWorkers {
         Waiting done = new Waiting(call, WantedState.DONE);
         done.await(names, "Job/j", _ -> {});
         assertThat(
-                        ObjectOperations.describe(call, names.parse("Job/j"))
+                        Json.tree(ObjectOperations.describe(call, names.parse("Job/j")))
                                 .at("/status/state")
                                 .asText())
                 .isEqualTo("DONE");

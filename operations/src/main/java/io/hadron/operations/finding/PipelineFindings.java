@@ -6,7 +6,7 @@ import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.PipelineHealth;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.core.model.Names;
-import io.hadron.operations.RenderedYaml;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.finding.Finding.Kind;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -29,8 +29,7 @@ final class PipelineFindings {
         }
         Set<String> following =
                 admin.get("Pipeline", namespace, "").stream()
-                        .filter(each ->
-                                RenderedYaml.read(each.yaml()).at("/spec/mirror").asBoolean())
+                        .filter(each -> DocumentViews.of(each).isMirror())
                         .map(each -> each.ref().toString())
                         .collect(Collectors.toSet());
         return found.stream().filter(finding -> !following.contains(finding.object())).toList();

@@ -1,10 +1,10 @@
 package io.hadron.operations.finding;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.operations.Figures;
 import io.hadron.operations.finding.Finding.Kind;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.schema.NamespaceStatus;
+import io.hadron.operations.schema.ObjectFacts;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,12 @@ final class QuotaFindings {
     }
 
     private static @Nullable Finding of(ObjectInfo namespace) {
-        JsonNode facts = ObjectJson.facts(namespace);
-        long used = facts.path("diskUsedBytes").asLong();
-        long quota = facts.path("diskQuotaBytes").asLong(Long.MAX_VALUE);
+        NamespaceStatus use = ObjectFacts.of(namespace).diskUse();
+        if (use == null) {
+            return null;
+        }
+        long used = use.diskUsedBytes();
+        long quota = use.diskQuotaBytes();
         if (used < quota - quota / 10) {
             return null;
         }

@@ -1,9 +1,9 @@
 package io.hadron.operations.finding;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.operations.finding.Finding.Kind;
-import io.hadron.operations.schema.ScheduleJson;
+import io.hadron.operations.schema.ObjectFacts;
+import io.hadron.operations.schema.ScheduleStatus;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +17,12 @@ final class ScheduleFindings {
     }
 
     private static @Nullable Finding of(ObjectInfo schedule) {
-        JsonNode status = ScheduleJson.status(schedule);
+        ScheduleStatus status = ObjectFacts.of(schedule).schedule();
         String object = schedule.ref().toString();
         String subject = "The schedule " + schedule.ref().namespace() + "/" + schedule.ref().name();
-        String problem = status.path("problem").asText();
+        String problem = status.problem();
         String describe = "hadron describe " + object;
-        return switch (status.path("state").asText()) {
+        return switch (status.state()) {
             case "overdue" ->
                     Kind.STUCK_SCHEDULE
                             .at(object, subject + " is overdue: " + problem + ".")
@@ -37,19 +37,19 @@ final class ScheduleFindings {
                                     "Check the clocks of the nodes. To go on at once, delete the schedule and apply it again; it then repeats the times that it appended too early.",
                                     describe);
             case "waiting", "paused", "following" ->
-                    status.hasNonNull("skippedFrom")
+                    status.skippedFrom() != null
                             ? Kind.SKIPPED_TIMES
                                     .at(
                                             object,
                                             "%s has skipped %s of its times, from %s on."
                                                     .formatted(
                                                             subject,
-                                                            ScheduleJson.skipped(status),
-                                                            status.path("skippedFrom").asText()))
+                                                            status.skippedText(),
+                                                            status.skippedFrom()))
                                     .advise(
                                             "Publish their events by hand if their work is still needed.",
                                             describe)
-                                    .withCount(status.path("skipped").asLong())
+                                    .withCount(status.skippedTimes())
                             : null;
             default -> Finding.unchecked(object, subject, problem);
         };

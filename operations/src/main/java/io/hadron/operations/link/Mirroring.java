@@ -14,6 +14,7 @@ import io.hadron.operations.Report;
 import io.hadron.operations.schema.ChangeOperations;
 import io.hadron.operations.schema.ChangeReport;
 import io.hadron.operations.schema.ObjectOperations;
+import io.hadron.proto.FailureCause;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -95,12 +96,15 @@ public final class Mirroring {
         List<String> losers = losing.stream().map(change -> change.object().toString()).toList();
         if (!losers.isEmpty() && !order.allowDataLoss()) {
             throw new OperationFailure(
-                    FailureKind.CONFLICT,
-                    losers.getFirst()
-                            + (losers.size() == 1 ? "" : " and " + (losers.size() - 1) + " more")
-                            + " would be replaced: "
-                            + losing.getFirst().loss(),
-                    "narrow the patterns, or see all losses with --allow-data-loss --dry-run");
+                            FailureKind.CONFLICT,
+                            losers.getFirst()
+                                    + (losers.size() == 1
+                                            ? ""
+                                            : " and " + (losers.size() - 1) + " more")
+                                    + " would be replaced: "
+                                    + losing.getFirst().loss(),
+                            "narrow the patterns, or see all losses with --allow-data-loss --dry-run")
+                    .because(FailureCause.MIRROR_LOSSES, "");
         }
         if (!losers.isEmpty() && !dryRun) {
             confirm.accept(

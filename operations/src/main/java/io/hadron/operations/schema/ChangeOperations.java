@@ -10,6 +10,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Problems;
 import io.hadron.operations.Report;
 import io.hadron.operations.Suggestions;
+import io.hadron.proto.FailureCause;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,9 +68,12 @@ public final class ChangeOperations {
                                 .allMatch(change -> change.action().equals("none"));
         if (!same && !call.admin().get("Stream", ref.namespace(), ref.name()).isEmpty()) {
             throw new OperationFailure(
-                    FailureKind.CONFLICT,
-                    ref + " exists with other settings",
-                    "hadron get " + ref + " -o yaml > FILE, edit the file, then hadron apply FILE");
+                            FailureKind.CONFLICT,
+                            ref + " exists with other settings",
+                            "hadron get "
+                                    + ref
+                                    + " -o yaml > FILE, edit the file, then hadron apply FILE")
+                    .because(FailureCause.STREAM_DIFFERS, ref.toString());
         }
         return dryRun ? planned(plan) : Report.of(ChangeReport.of(call.admin().apply(changes)));
     }

@@ -2,9 +2,7 @@ package io.hadron.operations.schema;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.model.DataSize;
 import io.hadron.operations.Json;
@@ -13,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Schema objects as JSON with stable field names. */
@@ -84,36 +81,5 @@ public final class ObjectJson {
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    static ObjectNode status(ObjectDescription description, Set<Integer> dormant) {
-        ObjectNode status = Json.object();
-        ArrayNode partitions = status.putArray("partitions");
-        for (ObjectDescription.PartitionStatus partition : description.partitions()) {
-            ObjectNode row =
-                    partitions
-                            .addObject()
-                            .put("partition", partition.index())
-                            .put("leader", partition.leader())
-                            .put("term", partition.term())
-                            .put("serving", partition.serving())
-                            .put("lowMark", partition.lowMark())
-                            .put("committedEnd", partition.committedEnd())
-                            .put("sizeBytes", partition.sizeBytes())
-                            .put("dormant", dormant.contains(partition.index()));
-            ObjectDescription.Compaction compaction = partition.compaction();
-            if (compaction != null) {
-                row.put("compactedTo", compaction.compactedTo())
-                        .put("tombstonesRemovedTo", compaction.tombstonesRemovedTo());
-            }
-            ObjectDescription.Ids ids = partition.ids();
-            if (ids != null) {
-                status.putObject("ids")
-                        .put("entries", ids.entries())
-                        .put("bytes", ids.bytes())
-                        .put("floor", ids.floor());
-            }
-        }
-        return description.partitions().isEmpty() ? Json.object() : status;
     }
 }

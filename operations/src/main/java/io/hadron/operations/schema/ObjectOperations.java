@@ -1,14 +1,11 @@
 package io.hadron.operations.schema;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.core.model.Kind;
+import io.hadron.ddl.SpecView;
 import io.hadron.operations.Call;
-import io.hadron.operations.Json;
 import io.hadron.operations.Suggestions;
 import io.hadron.operations.connector.AccountStatus;
 import io.hadron.operations.connector.ConnectorOperations;
@@ -18,11 +15,11 @@ import io.hadron.operations.pipeline.PipelineStatus;
 import io.hadron.operations.work.Documents;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Consumer;
 
-/** Finds objects. They have two forms: that of {@link ObjectJson}, and {@link #documents}. */
+/** Finds objects. They have two forms: that of {@link ObjectRow}, and {@link #documents}. */
 public final class ObjectOperations {
 
     private ObjectOperations() {}
@@ -55,59 +52,46 @@ public final class ObjectOperations {
     }
 
     /** Returns an object with its state. */
-    public static ObjectNode describe(Call call, ObjectRef ref) {
-        return describe(call, ref, _ -> {});
-    }
-
-    /** Also passes on the record of a status that has one. */
-    public static ObjectNode describe(Call call, ObjectRef ref, Consumer<Object> typed) {
+    public static ObjectDetails describe(Call call, ObjectRef ref) {
         try {
-            return described(call, ref, typed);
+            ObjectDescription description = call.admin().describe(ref);
+            StoredObject object = StoredObject.of(description.object());
+            return new ObjectDetails(object, status(call, description, object.specView()));
         } catch (HadronException.NotFound e) {
             throw Suggestions.missing(call, ref);
         }
     }
 
-    private static ObjectNode described(Call call, ObjectRef ref, Consumer<Object> typed) {
-        ObjectDescription description = call.admin().describe(ref);
-        ObjectNode node = ObjectJson.of(description.object());
-        if (ref.kind().equals("Group")) {
-            var status = GroupDetails.of(call.admin().group(ref.namespace() + "/" + ref.name()));
-            typed.accept(status);
-            node.set("status", Json.tree(status));
-        } else if (ref.kind().equals("Pipeline")) {
-            var status =
-                    PipelineStatus.of(
-                            call.admin().pipelines().describe(ref.namespace() + "/" + ref.name()));
-            typed.accept(status);
-            node.set("status", Json.tree(status));
-        } else if (ref.kind().equals("Schedule")) {
-            node.set(
-                    "status",
-                    ScheduleJson.status(description.object(), node.at("/spec/zone").asText()));
-        } else if (Kind.of(ref.kind()).filter(Kind::isWork).isPresent()) {
-            Object work =
-                    switch (ref.kind()) {
-                        case "Connector" -> ConnectorOperations.describe(call, ref);
-                        case "Job" -> JobOperations.describe(call, ref);
-                        case "Account" ->
-                                AccountStatus.of(call, Documents.of(description.object()));
-                        default -> Json.object();
-                    };
-            typed.accept(work);
-            ObjectNode status = (ObjectNode) Json.tree(work);
-            node.set("status", status);
-            ArrayNode owned = status.putArray("owned");
-            Documents.of(description.object())
-                    .ownedObjects()
-                    .forEach(part -> owned.add(part.toString()));
-        } else if (!node.has("status")) {
-            Set<Integer> dormant =
+    private static ObjectStatus status(Call call, ObjectDescription description, SpecView spec) {
+        ObjectInfo info = description.object();
+        ObjectRef ref = info.ref();
+        String name = ref.namespace() + "/" + ref.name();
+        return switch (ref.kind()) {
+            case "Namespace" ->
+                    Objects.requireNonNullElse(
+                            ObjectFacts.of(info).diskUse(), new ObjectStatus.Empty());
+            case "Group" -> new ObjectStatus.OfGroup(GroupDetails.of(call.admin().group(name)));
+            case "Pipeline" ->
+                    new ObjectStatus.OfPipeline(
+                            PipelineStatus.of(call.admin().pipelines().describe(name)));
+            case "Schedule" -> ZonedScheduleStatus.of(info, spec);
+            case "Connector" ->
+                    new ObjectStatus.OfConnector(
+                            ConnectorOperations.describe(call, ref), owned(info));
+            case "Job" -> new ObjectStatus.OfJob(JobOperations.describe(call, ref), owned(info));
+            case "Account" ->
+                    new ObjectStatus.OfAccount(
+                            AccountStatus.of(call, Documents.of(info)), owned(info));
+            case "Plugin" -> new ObjectStatus.OfPlugin(owned(info));
+            default ->
                     description.partitions().isEmpty()
-                            ? Set.of()
-                            : Set.copyOf(call.admin().dormantPartitions(ref));
-            node.set("status", ObjectJson.status(description, dormant));
-        }
-        return node;
+                            ? new ObjectStatus.Empty()
+                            : StreamStatus.of(
+                                    description, Set.copyOf(call.admin().dormantPartitions(ref)));
+        };
+    }
+
+    private static List<String> owned(ObjectInfo owner) {
+        return Documents.of(owner).ownedObjects().stream().map(ObjectRef::toString).toList();
     }
 }

@@ -1,11 +1,9 @@
 package io.hadron.operations.schema;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.ScheduleAdmin;
 import io.hadron.operations.Call;
-import io.hadron.operations.Json;
 import io.hadron.operations.Suggestions;
 import java.util.function.Function;
 
@@ -14,25 +12,25 @@ public final class ScheduleOperations {
     private ScheduleOperations() {}
 
     /** Returns the schedule with its status, and whether the order has {@code changed} it. */
-    public static ObjectNode pause(Call call, ObjectRef ref) {
+    public static ScheduleChange pause(Call call, ObjectRef ref) {
         boolean changed = order(call, ref, call.admin().schedules()::pause);
-        return ObjectOperations.describe(call, ref).put("changed", changed);
+        return described(call, ref, changed);
     }
 
     /** Answers as {@link #pause} does. */
-    public static ObjectNode resume(Call call, ObjectRef ref) {
+    public static ScheduleChange resume(Call call, ObjectRef ref) {
         boolean changed = order(call, ref, call.admin().schedules()::resume);
-        return ObjectOperations.describe(call, ref).put("changed", changed);
+        return described(call, ref, changed);
     }
 
     /** Returns the id and the place of the event. */
-    public static ObjectNode trigger(Call call, ObjectRef ref) {
+    public static TriggeredEvent trigger(Call call, ObjectRef ref) {
         ScheduleAdmin.Triggered event = order(call, ref, call.admin().schedules()::trigger);
-        return Json.object()
-                .put("id", event.id())
-                .put("stream", event.receipt().stream())
-                .put("partition", event.receipt().partition())
-                .put("offset", event.receipt().offset());
+        return new TriggeredEvent(
+                event.id(),
+                event.receipt().stream(),
+                event.receipt().partition(),
+                event.receipt().offset());
     }
 
     private static <T> T order(Call call, ObjectRef ref, Function<String, T> order) {
@@ -41,5 +39,10 @@ public final class ScheduleOperations {
         } catch (HadronException.NotFound e) {
             throw Suggestions.missing(call, ref);
         }
+    }
+
+    private static ScheduleChange described(Call call, ObjectRef ref, boolean changed) {
+        ObjectDetails now = ObjectOperations.describe(call, ref);
+        return new ScheduleChange(now.object(), (ZonedScheduleStatus) now.status(), changed);
     }
 }

@@ -1,6 +1,5 @@
 package io.hadron.operations.schema;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.GroupInfo;
@@ -8,7 +7,6 @@ import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.connector.ConnectorOperations;
@@ -42,7 +40,7 @@ public final class Waiting {
      * @param object {@code cluster}, or {@code KIND/NAMESPACE/NAME}
      * @param progress receives the reason of the wait after each poll
      */
-    public ObjectNode await(ObjectNames names, String object, Consumer<String> progress)
+    public WaitResult await(ObjectNames names, String object, Consumer<String> progress)
             throws InterruptedException {
         boolean cluster = object.equalsIgnoreCase("cluster");
         if (cluster && wanted == WantedState.DELETED) {
@@ -71,7 +69,8 @@ public final class Waiting {
             try {
                 String missing = ref == null ? missing(call.admin().status()) : missing(ref);
                 if (missing.isEmpty()) {
-                    return done(what, Duration.ofNanos(System.nanoTime() - start));
+                    long tookMs = Duration.ofNanos(System.nanoTime() - start).toMillis();
+                    return new WaitResult(what, wanted, tookMs / 1000.0);
                 }
                 last = missing;
             } catch (OperationFailure | HadronException e) {
@@ -165,7 +164,7 @@ public final class Waiting {
         }
         return switch (ref.kind()) {
             case "Stream" -> missingPartitions(ref);
-            case "Schedule" -> ScheduleJson.status(found.getFirst()).path("problem").asText();
+            case "Schedule" -> ObjectFacts.of(found.getFirst()).schedule().problem();
             case "Group" -> missingControllers(ref.namespace() + "/" + ref.name());
             case "Pipeline" ->
                     call
@@ -207,12 +206,5 @@ public final class Waiting {
         return info.isComplete()
                 ? missingPartitions(new ObjectRef("Stream", info.namespace(), stream))
                 : "not all partitions serve it yet";
-    }
-
-    private ObjectNode done(String what, Duration took) {
-        return Json.object()
-                .put("object", what)
-                .put("state", word())
-                .put("seconds", took.toMillis() / 1000.0);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.operations.Json;
 import io.hadron.operations.LocalCall;
 import io.hadron.operations.OperationFailure;
 import java.util.List;
@@ -62,14 +63,15 @@ class RoleOperationsTest {
         String all = ObjectOperations.documents(ObjectOperations.list(CALL, "Role", ""));
         var applied = ChangeOperations.apply(CALL, ChangeSet.of("all", all).withBranch("main", 1));
         assertThat(applied.json().summary().none()).isEqualTo(4);
-        var admin = ObjectOperations.describe(CALL, NAMES.parse("role/admin"));
+        var admin = Json.tree(ObjectOperations.describe(CALL, NAMES.parse("role/admin")));
         assertThat(admin.path("branch").asText()).isEmpty();
         assertThat(admin.path("id").asLong()).isZero();
     }
 
     @Test
     void jsonKeepsTheTypesOfFields() {
-        var spec = ObjectOperations.describe(CALL, NAMES.parse("Issuer/corp")).path("spec");
+        var spec =
+                Json.tree(ObjectOperations.describe(CALL, NAMES.parse("Issuer/corp"))).path("spec");
         assertThat(spec.path("login").booleanValue()).isTrue();
         assertThat(spec.path("audience").textValue()).isEqualTo("true");
     }

@@ -8,6 +8,7 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.WorkSpec;
+import io.hadron.operations.Json;
 import io.hadron.operations.LocalCall;
 import io.hadron.operations.schema.ObjectOperations;
 import io.hadron.operations.schema.Waiting;
@@ -106,7 +107,10 @@ class DocumentsTest {
                                         ObjectOperations.documents(
                                                 ObjectOperations.list(CALL, "", "export"))));
         assertThat(plan.changes()).hasSize(5).extracting(Change::action).containsOnly("none");
-        assertThat(ObjectOperations.describe(CALL, inbox.ref()).at("/status/owned/0").asText())
+        assertThat(
+                        Json.tree(ObjectOperations.describe(CALL, inbox.ref()))
+                                .at("/status/owned/0")
+                                .asText())
                 .isEqualTo("Stream/" + inbox.owned(Owned.TASKS));
     }
 

@@ -1,30 +1,26 @@
 package io.hadron.gateway.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Dedupe;
 import io.hadron.gateway.insight.Polls;
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
-import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.schema.ChangeOperations;
 import io.hadron.operations.schema.ChangeReport;
 import io.hadron.operations.schema.NewStream;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.schema.ObjectDetails;
 import io.hadron.operations.schema.ObjectOperations;
-import io.hadron.operations.schema.ScheduleJson;
+import io.hadron.operations.schema.ObjectRow;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Lists, describes and deletes objects, and creates streams. */
 final class ObjectRoutes {
@@ -71,17 +67,21 @@ final class ObjectRoutes {
                 reading("/objects", "List objects.")
                         .command("get")
                         .params(KIND, Param.NAMESPACE)
-                        .handle(request -> list(polls, request, request.get(KIND))),
+                        .answersList(
+                                ObjectRow.class,
+                                request -> list(polls, request, request.get(KIND))),
                 reading("/objects/{kind}/{namespace}/{name}", "Show an object and its state.")
                         .command("describe")
-                        .handle(request -> describe(request, request.path("namespace") + "/")),
+                        .answers(
+                                ObjectDetails.class,
+                                request -> describe(request, request.path("namespace") + "/")),
                 reading("/objects/{kind}/{name}", "Show a namespace, a role, an issuer or a link.")
                         .command("describe")
-                        .handle(request -> describe(request, "")),
+                        .answers(ObjectDetails.class, request -> describe(request, "")),
                 reading("/streams", "List streams.")
                         .command("stream list")
                         .params(Param.NAMESPACE)
-                        .handle(request -> list(polls, request, "Stream")),
+                        .answersList(ObjectRow.class, request -> list(polls, request, "Stream")),
                 Route.put("/streams/{namespace}/{name}", "Create a stream; never change one.")
                         .command("stream create")
                         .params(
@@ -105,7 +105,7 @@ final class ObjectRoutes {
         return Route.get(path, summary).params(OUTPUT).alsoAnswers(YAML).listing();
     }
 
-    private static Answer list(Polls polls, Request request, String word)
+    private static HttpAnswer<List<ObjectRow>> list(Polls polls, Request request, String word)
             throws InterruptedException {
         String kind = word.isEmpty() ? "" : ObjectNames.kind(word);
         String namespace = request.get(Param.NAMESPACE);
@@ -117,19 +117,12 @@ final class ObjectRoutes {
                 request, call -> rows(kind, ObjectOperations.list(call, kind, namespace)));
     }
 
-    private static Report<?> rows(String kind, List<ObjectInfo> objects) {
-        // A list of schedules alone comes with their states. Their documents do not show a pause.
-        Stream<ObjectNode> rows =
-                kind.equals("Schedule")
-                        ? objects.stream()
-                                .map(one ->
-                                        ObjectJson.of(one).set("status", ScheduleJson.status(one)))
-                        : ObjectJson.all(objects);
-        // As text, a row takes a fraction of the memory of its tree.
-        return Report.of(rows.map(Json::compact).map(Json::raw).toList());
+    private static Report<List<ObjectRow>> rows(String kind, List<ObjectInfo> objects) {
+        return Report.of(
+                kind.equals("Schedule") ? ObjectRow.ofSchedules(objects) : ObjectRow.all(objects));
     }
 
-    private static Answer describe(Request request, String namespace) {
+    private static HttpAnswer<ObjectDetails> describe(Request request, String namespace) {
         ObjectRef ref =
                 request.names()
                         .parse(request.path("kind") + "/" + namespace + request.path("name"));

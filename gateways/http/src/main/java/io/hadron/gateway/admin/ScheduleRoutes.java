@@ -1,11 +1,12 @@
 package io.hadron.gateway.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Call;
+import io.hadron.operations.schema.ScheduleChange;
 import io.hadron.operations.schema.ScheduleOperations;
+import io.hadron.operations.schema.TriggeredEvent;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -18,21 +19,30 @@ final class ScheduleRoutes {
                 order(
                         "pause",
                         "Stop the events of a schedule until it is resumed.",
+                        ScheduleChange.class,
                         ScheduleOperations::pause),
-                order("resume", "End the pause of a schedule.", ScheduleOperations::resume),
+                order(
+                        "resume",
+                        "End the pause of a schedule.",
+                        ScheduleChange.class,
+                        ScheduleOperations::resume),
                 order(
                         "trigger",
                         "Append one event of a schedule now.",
+                        TriggeredEvent.class,
                         ScheduleOperations::trigger));
     }
 
-    private static Route order(
-            String verb, String summary, BiFunction<Call, ObjectRef, ObjectNode> order) {
+    private static <T> Route order(
+            String verb, String summary, Class<T> type, BiFunction<Call, ObjectRef, T> order) {
         return Route.post("/schedules/{namespace}/{name}/" + verb, summary)
                 .command("schedule " + verb)
-                .handle(request -> {
-                    String name = request.path("namespace") + "/" + request.path("name");
-                    return Answer.json(order.apply(request, request.names().ref("Schedule", name)));
-                });
+                .answers(
+                        type,
+                        request -> {
+                            String name = request.path("namespace") + "/" + request.path("name");
+                            return HttpAnswer.json(
+                                    order.apply(request, request.names().ref("Schedule", name)));
+                        });
     }
 }

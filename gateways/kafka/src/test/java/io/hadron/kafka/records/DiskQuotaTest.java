@@ -11,7 +11,8 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.Transaction;
 import io.hadron.kafka.fixture.TestCluster;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.Json;
+import io.hadron.operations.schema.ObjectRow;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -36,7 +37,11 @@ class DiskQuotaTest {
             node.apply("Namespace", "default", "quota: {disk: 64KiB}");
             until(() -> used(node, 1) > 100_000);
             assertThat(
-                            ObjectJson.of(client.admin().get("Namespace", "", "default").getFirst())
+                            Json.tree(
+                                            ObjectRow.of(
+                                                    client.admin()
+                                                            .get("Namespace", "", "default")
+                                                            .getFirst()))
                                     .at("/status/diskUsedBytes")
                                     .asLong())
                     .isGreaterThan(100_000);

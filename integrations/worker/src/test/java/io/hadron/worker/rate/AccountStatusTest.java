@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.hadron.operations.Json;
 import io.hadron.operations.schema.ObjectOperations;
 import io.hadron.worker.Tenant;
 import io.hadron.worker.TestCluster;
@@ -42,7 +43,7 @@ class AccountStatusTest {
             Pushes call = new Pushes(tenant.client(), tenant.name());
             Supplier<JsonNode> status =
                     () ->
-                            ObjectOperations.describe(call, call.ref("Account", "api"))
+                            Json.tree(ObjectOperations.describe(call, call.ref("Account", "api")))
                                     .path("status");
             assertThat(status.get().toString()).contains("UNTRIED", "poll");
 

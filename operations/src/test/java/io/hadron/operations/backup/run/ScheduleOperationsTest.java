@@ -12,6 +12,7 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.ScheduleAdmin;
 import io.hadron.client.internal.ClientTools;
+import io.hadron.operations.Json;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.finding.Findings;
@@ -22,8 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-
-
 
 /** Schedules as an operator meets them: rights, status, findings, backups. */
 class ScheduleOperationsTest {
@@ -103,7 +102,7 @@ class ScheduleOperationsTest {
 
             List<String> ids = HADRON.outputs("saved").stream().map(Message::id).toList();
             assertThat(ids).hasSizeBetween(2, 3).doesNotHaveDuplicates();
-            JsonNode described = ObjectOperations.describe(rig, ref("saved"));
+            JsonNode described = Json.tree(ObjectOperations.describe(rig, ref("saved")));
             assertThat(described.path("labels")).isEmpty();
             assertThat(described.at("/status/last").asText()).isEqualTo(ids.getLast());
             assertThat(described.at("/status/nextLocal"))
@@ -118,7 +117,10 @@ class ScheduleOperationsTest {
         try (HadronClient client = HADRON.connectAs("admin")) {
             BackupRig rig = new BackupRig(client, "resting", "");
             HADRON.applyYaml(hourly("resting"));
-            assertThat(ScheduleOperations.pause(rig, ref("resting")).at("/status/state").asText())
+            assertThat(
+                            Json.tree(ScheduleOperations.pause(rig, ref("resting")))
+                                    .at("/status/state")
+                                    .asText())
                     .isEqualTo("paused");
             int events = HADRON.outputs("resting").size();
             rig.point();
@@ -136,10 +138,11 @@ class ScheduleOperationsTest {
             assertThat(rig.said)
                     .anyMatch(line -> line.contains("hadron schedule resume default/resting"));
             assertThat(findings(rig)).isEmpty();
-            JsonNode status = ObjectOperations.describe(rig, ref("resting")).path("status");
+            JsonNode status =
+                    Json.tree(ObjectOperations.describe(rig, ref("resting"))).path("status");
             assertThat(status.path("paused").asBoolean()).isTrue();
             assertThat(status.path("next")).isEmpty();
-            assertThat(ScheduleOperations.resume(rig, ref("resting")).at("/status/next"))
+            assertThat(Json.tree(ScheduleOperations.resume(rig, ref("resting"))).at("/status/next"))
                     .hasSize(5);
         }
     }
