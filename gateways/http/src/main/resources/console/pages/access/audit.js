@@ -12,8 +12,8 @@ import { Text } from '../../kit/text.js';
 import { Time } from '../../kit/time.js';
 
 /**
- * @typedef {{id: string, time: string, by: string, action: string, text: string, reason: string, result?: string,
- *   objects?: string[], address?: string, client?: string, node?: string, order?: string, person?: string}} Entry
+ * @import { AuditRow } from 'hadron-api'
+ * @typedef {AuditRow & {id: string}} Entry
  */
 
 const LIMIT = 1000;
@@ -46,7 +46,7 @@ const COLUMNS = [
 
 /**
  * Gives each entry an id that outlasts the arrival of newer ones.
- * @param {Entry[]} entries oldest first
+ * @param {AuditRow[]} entries oldest first
  */
 function newestFirst(entries) {
   let sameTime = 0;

@@ -6,7 +6,10 @@ import { objectHref } from '../../kit/router.js';
 import { Text } from '../../kit/text.js';
 import { NamedList } from './named-list.js';
 
-/** @typedef {{name: string, spec: {cluster?: string, allow?: import('../../kit/rights.js').Rule[]}}} Role */
+/**
+ * @import { ObjectRow, RoleSpec } from 'hadron-api'
+ * @typedef {Omit<ObjectRow, 'spec'> & {spec: RoleSpec}} Role
+ */
 
 /** @type {Record<string, string | undefined>} */
 const LEVELS = {

@@ -16,10 +16,7 @@ import { Ago } from '../../kit/time.js';
 import { NamedList } from './named-list.js';
 import { RoleChoice, roleLinks } from './roles.js';
 
-/**
- * @typedef {{name: string, roles: string[], createdBy: string, expires: string | null,
- *   lastUsed: string | null}} Token
- */
+/** @import { CreatedToken, TokenRow } from 'hadron-api' */
 
 const BLANK = { name: '', roles: /** @type {string[]} */ ([]), expires: '90d' };
 const LIFETIMES = [
@@ -33,13 +30,13 @@ const LIFETIMES = [
 /** @param {string | null} time */
 const when = (time) => (time ? html`<${Ago} value=${time} />` : html`<span class="muted">never</span>`);
 
-/** @param {Token} token */
+/** @param {TokenRow} token */
 const expiry = ({ expires }) =>
   expires && Date.parse(expires) < Date.now() ? html`<${State} tone="warning">Expired<//>` : when(expires);
 
 /**
  * The secret takes the focus, so that a second Enter does not close its dialog.
- * @param {{secret: string}} token
+ * @param {CreatedToken} token
  */
 const secretOnce = ({ secret }) => html`
   <${Notice} tone="warning" title="Copy the secret now">The cluster keeps only its hash, and cannot show it again.<//>
@@ -86,7 +83,7 @@ function Revoke({ name }) {
     <//>`;
 }
 
-/** @type {import('../../kit/table.js').Column<Token>[]} */
+/** @type {import('../../kit/table.js').Column<TokenRow>[]} */
 const COLUMNS = [
   { title: 'Token', cell: (row) => row.name, sort: (row) => row.name },
   { title: 'Roles', cell: roleLinks },

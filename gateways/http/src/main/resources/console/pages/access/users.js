@@ -15,7 +15,7 @@ import { Time } from '../../kit/time.js';
 import { NamedList } from './named-list.js';
 import { RoleChoice, roleLinks } from './roles.js';
 
-/** @typedef {{name: string, roles: string[], created: string, createdBy: string}} User */
+/** @import { UserRow } from 'hadron-api' */
 
 const SHORTEST_PASSWORD = 12;
 const BLANK = { name: '', roles: /** @type {string[]} */ ([]), old: '', password: '', again: '' };
@@ -99,7 +99,7 @@ function DeleteUser({ name }) {
     <//>`;
 }
 
-/** @type {import('../../kit/table.js').Column<User>[]} */
+/** @type {import('../../kit/table.js').Column<UserRow>[]} */
 const COLUMNS = [
   { title: 'User', cell: (row) => row.name, sort: (row) => row.name },
   { title: 'Roles', cell: roleLinks },

@@ -10,7 +10,7 @@ import { Notice } from '../../kit/state.js';
 import { obstacles, realChanges, summaryOf } from './plan.js';
 
 /**
- * @import { Plan } from './plan.js'
+ * @import { ChangeReport } from 'hadron-api'
  * @typedef {{text: string, namespace: string, takeOver: boolean}} Draft
  */
 
@@ -29,34 +29,34 @@ export function callOf(verb, { text, namespace, takeOver }, allowDataLoss = []) 
   };
 }
 
-/** @param {Draft} draft @param {AbortSignal} [signal] @returns {Promise<Plan>} */
+/** @param {Draft} draft @param {AbortSignal} [signal] @returns {Promise<ChangeReport>} */
 export const askPlan = (draft, signal) => send('POST', '/plan', { ...callOf('plan', draft).request, signal });
 
 /**
  * Leaves out the warnings, whose counts change with the traffic.
- * @param {Plan} plan
+ * @param {ChangeReport} plan
  */
 const essence = (plan) =>
   JSON.stringify(realChanges(plan).map(({ action, object, fields }) => [action, object, fields]));
 
 /**
  * A shown plan may be hours old, and must not make a change that its reader has not seen.
- * @param {Plan | undefined} shown
- * @param {Plan} fresh
+ * @param {ChangeReport | undefined} shown
+ * @param {ChangeReport} fresh
  */
 export function requireSamePlan(shown, fresh, advice = 'plan again') {
   if (shown && essence(shown) === essence(fresh)) return;
   throw new ApiError(409, { error: { code: 'CONFLICT', message: 'the objects have changed since this plan', advice } });
 }
 
-/** @param {Plan} [plan] */
+/** @param {ChangeReport} [plan] */
 export function whyNotApply(plan) {
   if (!plan || plan.applied) return 'Plan first.';
   if (obstacles(plan).length > 0) return 'Correct the problems, then plan again.';
   return realChanges(plan).length === 0 ? 'There is nothing to change.' : '';
 }
 
-/** @param {{draft: Draft, plan?: Plan, onApplied: (result: Plan) => void}} props `plan` is that of this draft */
+/** @param {{draft: Draft, plan?: ChangeReport, onApplied: (result: ChangeReport) => void}} props `plan` is that of this draft */
 export function Apply({ draft, plan, onApplied }) {
   const changes = realChanges(plan);
   const losses = changes.filter((change) => change.losesData);
@@ -72,7 +72,7 @@ export function Apply({ draft, plan, onApplied }) {
     <${Action} small label="Apply" icon="check" kind="primary" title="Apply the plan?" ...${call} run=${apply}
       needs=${[needToApply()]} unavailable=${whyNotApply(plan)}
       typeName=${losses.map(({ kind, object }) => object.slice(kind.length + 1)).join(' ')}
-      done=${(/** @type {Plan} */ result) => `Applied: ${summaryOf(result)}`} onDone=${onApplied}>
+      done=${(/** @type {ChangeReport} */ result) => `Applied: ${summaryOf(result)}`} onDone=${onApplied}>
       <p><b>${plan && summaryOf(plan)}.</b> Either all changes take effect, or none.</p>
       ${losses.map(({ object, loss }) => html`
         <${Notice} tone="bad" icon="triangle-alert" title="${object} loses data">${sentence(loss)}<//>`)}

@@ -3,6 +3,8 @@ import { onValue } from '../../kit/controls.js';
 import { html } from '../../kit/html.js';
 import { Text } from '../../kit/text.js';
 
+/** @import { ProblemRow } from 'hadron-api' */
+
 /** As in documents.css. */
 const LINE_PX = 20;
 
@@ -22,7 +24,7 @@ export function selectLine(area, line) {
 /**
  * A text area with line numbers, and each problem at its line. The area is as large as its text, so
  * numbers and problems scroll with it.
- * @param {{text: string, problems: import('./plan.js').Problem[], onChange: (text: string) => void,
+ * @param {{text: string, problems: ProblemRow[], onChange: (text: string) => void,
  *   area: {current: HTMLTextAreaElement | null}}} props
  */
 export function Editor({ text, problems, onChange, area }) {

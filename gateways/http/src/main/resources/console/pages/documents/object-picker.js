@@ -7,12 +7,14 @@ import { Dialog } from '../../kit/overlay.js';
 import { usePoll } from '../../kit/poll.js';
 import { useNamespace } from '../../kit/router.js';
 
+/** @import { ObjectRow } from 'hadron-api' */
+
 const SHOWN = 50;
 
 /** @param {{onPick: (object: string) => void, onClose: () => void}} props */
 export function ObjectPicker({ onPick, onClose }) {
   const [filter, setFilter] = useState('');
-  /** @type {import('../../kit/poll.js').Loaded<{kind: string, namespace: string, name: string}[]>} */
+  /** @type {import('../../kit/poll.js').Loaded<ObjectRow[]>} */
   const loaded = usePoll('/objects', { namespace: useNamespace() }, { everyMs: 0 });
   const found = (loaded.data ?? [])
     .map(({ kind, namespace, name }) => [kind, namespace, name].filter(Boolean).join('/'))

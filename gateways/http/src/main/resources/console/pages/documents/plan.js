@@ -7,12 +7,7 @@ import { objectHref } from '../../kit/router.js';
 import { Notice, State } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 
-/**
- * @typedef {{line: number, code: string, message: string, advice: string}} Problem
- * @typedef {{action: string, object: string, kind: string, losesData: boolean, loss: string,
- *   fields: {field: string, from: string, to: string}[], warnings?: string[]}} Change
- * @typedef {{applied: boolean, summary: Record<string, number>, changes: Change[], problems: Problem[]}} Plan
- */
+/** @import { ChangeReport, ChangeRow } from 'hadron-api' */
 
 const FIRST_CHANGES = 100;
 
@@ -26,22 +21,22 @@ const ACTIONS = {
 
 /**
  * Returns the problems that need an edit. A loss of data needs the object's name typed instead.
- * @param {Plan} [plan]
+ * @param {ChangeReport} [plan]
  */
 export const obstacles = (plan) => plan?.problems.filter(({ code }) => code !== 'DATA_LOSS_NOT_ALLOWED') ?? [];
 
-/** @param {Plan} [plan] */
+/** @param {ChangeReport} [plan] */
 export const realChanges = (plan) => plan?.changes.filter(({ action }) => action !== 'none') ?? [];
 
-/** @param {Plan} plan */
+/** @param {ChangeReport} plan */
 export function summaryOf({ applied, summary }) {
-  const parts = Object.keys(ACTIONS)
-    .filter((action) => summary[action] > 0)
-    .map((action) => `${count(summary[action])} ${applied ? `${action}d` : `to ${action}`}`);
+  const parts = Object.entries(summary)
+    .filter(([action, objects]) => action in ACTIONS && objects > 0)
+    .map(([action, objects]) => `${count(objects)} ${applied ? `${action}d` : `to ${action}`}`);
   return [...parts, ...summary.none > 0 ? [`${count(summary.none)} unchanged`] : []].join(', ');
 }
 
-/** @param {{change: Change, applied: boolean}} props */
+/** @param {{change: ChangeRow, applied: boolean}} props */
 function Difference({ change: { action, object, kind, losesData, loss, fields, warnings }, applied }) {
   const link = objectHref(kind, object.slice(kind.length + 1));
   return html`
@@ -61,7 +56,7 @@ function Difference({ change: { action, object, kind, losesData, loss, fields, w
     </li>`;
 }
 
-/** @param {{plan: Plan, onLine: (line: number) => void}} props */
+/** @param {{plan: ChangeReport, onLine: (line: number) => void}} props */
 export function PlanView({ plan, onLine }) {
   const [shown, setShown] = useState(FIRST_CHANGES);
   const problems = obstacles(plan);

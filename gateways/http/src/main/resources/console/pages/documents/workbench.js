@@ -16,9 +16,9 @@ import { Editor, selectLine } from './editor.js';
 import { obstacles, PlanView, summaryOf } from './plan.js';
 
 /**
+ * @import { ChangeReport } from 'hadron-api'
  * @import { Draft } from './changes.js'
- * @import { Plan } from './plan.js'
- * @typedef {{draft?: Draft, busy?: boolean, plan?: Plan, error?: unknown}} Answer
+ * @typedef {{draft?: Draft, busy?: boolean, plan?: ChangeReport, error?: unknown}} Answer
  */
 
 /** Edits that are not applied, by their source. They outlast a visit to another page. @type {Map<string, string>} */
@@ -33,7 +33,7 @@ function useLeaveWarning(unsaved) {
   }, [unsaved]);
 }
 
-/** @param {Plan} [plan] */
+/** @param {ChangeReport} [plan] */
 function titleOf(plan) {
   if (!plan) return 'Plan';
   const problems = obstacles(plan).length;
@@ -72,7 +72,7 @@ export function Workbench({ source, title, original, object }) {
     }
   }
 
-  /** @param {Plan} result */
+  /** @param {ChangeReport} result */
   function applied(result) {
     edits.delete(source);
     setAnswer({ draft, plan: result });

@@ -16,7 +16,10 @@ import { SeekGroup } from './seek.js';
 import { groupRoute, GroupState, lagTime, streamOf } from './summary.js';
 import { GroupTabs } from './tabs.js';
 
-/** @typedef {{group: import('./summary.js').DescribedGroup}} Props */
+/**
+ * @import { GroupDetails } from 'hadron-api'
+ * @typedef {{group: GroupDetails}} Props
+ */
 
 const MOST_NAMED = 5;
 

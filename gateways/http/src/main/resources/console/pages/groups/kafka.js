@@ -18,8 +18,8 @@ import { SeekGroup } from './seek.js';
 import { groupRoute, GroupState, lagTime, needToManage } from './summary.js';
 
 /**
+ * @import { GroupDetails, GroupPartition, KafkaMembershipMember } from 'hadron-api'
  * @import { Column } from '../../kit/table.js'
- * @import { DescribedGroup, GroupPartition, KafkaMember } from './summary.js'
  */
 
 /** @type {Column<GroupPartition>[]} */
@@ -32,7 +32,7 @@ const PARTITIONS = [
   { ...countColumn('Lag in time', (/** @type {GroupPartition} */ row) => row.lagMs), cell: lagTime },
 ];
 
-/** @type {Column<KafkaMember>[]} */
+/** @type {Column<KafkaMembershipMember>[]} */
 const MEMBERS = [
   { title: 'Client', cell: ({ clientId }) => html`<${Text} value=${clientId} />` },
   { title: 'Member', optional: true, cell: ({ id, instanceId }) => html`<${Text} mono value=${instanceId || id} />` },
@@ -44,7 +44,7 @@ const MEMBERS = [
 export default function KafkaGroupPage({ namespace }) {
   const name = `kafka:${useParam('id')[0]}`;
   const object = `Group/${namespace}/${name}`;
-  /** @type {import('../../kit/poll.js').Loaded<DescribedGroup>} */
+  /** @type {import('../../kit/poll.js').Loaded<GroupDetails>} */
   const loaded = usePoll(groupRoute({ namespace, name }));
   const series = useSeries(object);
   const charts = !missingRight([need('cluster: view')]);
@@ -56,7 +56,7 @@ export default function KafkaGroupPage({ namespace }) {
   };
   return html`
     <${Page} key=${name} title=${html`<${Text} value=${name} />`} ...${header}>
-      <${Await} of=${loaded}>${(/** @type {DescribedGroup} */ group) => html`
+      <${Await} of=${loaded}>${(/** @type {GroupDetails} */ group) => html`
         <${Findings} object=${object} />
         <${Obstacles} group=${group} />
         <${Figures}>
@@ -73,13 +73,13 @@ export default function KafkaGroupPage({ namespace }) {
         <//>
         <${Section} title="Members">
           <${Table} label="Members" columns=${MEMBERS} rows=${group.kafka?.members}
-            rowKey=${(/** @type {KafkaMember} */ member) => member.id}
+            rowKey=${(/** @type {KafkaMembershipMember} */ member) => member.id}
             empty=${html`<${Empty} icon="users" text="No consumer has joined." />`} />
         <//>`}<//>
     <//>`;
 }
 
-/** @param {{group: DescribedGroup}} props */
+/** @param {{group: GroupDetails}} props */
 function Delete({ group }) {
   const name = fullName(group);
   const done = () => {

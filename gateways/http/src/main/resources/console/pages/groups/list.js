@@ -4,8 +4,14 @@ import { Page } from '../../kit/page.js';
 import { useNamespace, useParam } from '../../kit/router.js';
 import { GroupTable } from './summary.js';
 
+/**
+ * @import { GroupRow } from 'hadron-api'
+ * @import { Loaded } from '../../kit/poll.js'
+ */
+
 export default function GroupList() {
   const [search] = useParam('search');
+  /** @type {Loaded<GroupRow[]>} */
   const { data, error } = useList('/groups', { namespace: useNamespace() });
   const rows = data && matching(data, search);
   return html`

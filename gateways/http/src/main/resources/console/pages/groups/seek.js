@@ -13,11 +13,7 @@ import { parseTime, useZone } from '../../kit/time.js';
 import { withZone } from '../messages/filters.js';
 import { groupRoute, needToManage, partitionCount, whyFollowing } from './summary.js';
 
-/**
- * @import { DescribedGroup } from './summary.js'
- * @typedef {{lag: number, newLag: number,
- *   partitions: {partition: number, head: number, offset: number}[]}} Preview
- */
+/** @import { GroupDetails, MovedGroup, SeekPreview } from 'hadron-api' */
 
 const TARGETS = [
   { value: 'first', label: 'Start' },
@@ -26,7 +22,7 @@ const TARGETS = [
   { value: 'offset', label: 'Offset' },
 ];
 
-/** @param {{group: DescribedGroup}} props */
+/** @param {{group: GroupDetails}} props */
 export function SeekGroup({ group }) {
   const [open, setOpen] = useState(false);
   return html`
@@ -35,7 +31,7 @@ export function SeekGroup({ group }) {
     ${open && html`<${SeekDialog} group=${group} onClose=${() => setOpen(false)} />`}`;
 }
 
-/** @param {{group: DescribedGroup, onClose: () => void}} props */
+/** @param {{group: GroupDetails, onClose: () => void}} props */
 function SeekDialog({ group, onClose }) {
   const name = fullName(group);
   const route = `${groupRoute(group)}/seek`;
@@ -50,7 +46,7 @@ function SeekDialog({ group, onClose }) {
   const isTime = /^(\d+(ms|[wdhms]))+$/.test(time.trim()) || !Number.isNaN(parseTime(time));
   const to = { time: isTime ? withZone(time) : '', offset: /^\d+$/.test(offset) ? offset : '' }[target] ?? target;
 
-  /** @type {import('../../kit/poll.js').Loaded<Preview>} */
+  /** @type {import('../../kit/poll.js').Loaded<SeekPreview>} */
   const { data, error } = usePoll(to ? route : null, { to, partition, stream });
   // A seek to the end also skips the messages that arrive after the preview.
   const loses = dropDelayed || to === 'latest' || (data && skipsMessages(group, data));
@@ -62,7 +58,7 @@ function SeekDialog({ group, onClose }) {
       request=${{ method: 'POST', path: route, query: { to, partition, stream, dropDelayed } }}
       command=${['group', 'seek', name, `--to=${to}`, partition && `--partition=${partition}`,
         stream && `--stream=${stream}`, dropDelayed && '--drop-delayed']}
-      done=${(/** @type {DescribedGroup} */ moved) => `Moved ${name}: its lag is ${count(moved.lag)}`}>
+      done=${(/** @type {MovedGroup} */ moved) => `Moved ${name}: its lag is ${count(moved.lag)}`}>
       <div class="row">
         <${Segments} label="Seek to" value=${target} options=${TARGETS} onChange=${setTarget} />
       </div>
@@ -101,8 +97,8 @@ function SeekDialog({ group, onClose }) {
 
 /**
  * The lag can grow although messages are skipped, so this compares the positions.
- * @param {DescribedGroup} group
- * @param {Preview} preview
+ * @param {GroupDetails} group
+ * @param {SeekPreview} preview
  */
 function skipsMessages(group, preview) {
   const known = new Map(group.partitions.map((state) => [state.partition, state]));

@@ -13,19 +13,8 @@ import { Text } from '../../kit/text.js';
 import { formatTime, useZone } from '../../kit/time.js';
 
 /**
- * A figure is null if no partition has answered, and a lower bound unless `complete`.
- * @typedef {Record<'members' | 'lag' | 'lagMs' | 'inFlight' | 'waiting' | 'delayed' | 'behindKey',
- *   number | null>} GroupFigures
- * @typedef {GroupFigures & {namespace: string, name: string, stream: string, paused: boolean, mirror: boolean,
- *   deadLetter: string, complete: boolean, unanswered: {partition: number, message: string}[]}} Group
- * @typedef {{name: string, address: string, inFlight: number, credit: number}} Member
- * @typedef {{key: string, offset: number, behind: number, since: string, state: string}} BlockedKey
- * @typedef {{partition: number, head: number, oldestOutstanding: number, lag: number, lagMs: number,
- *   inFlight: number, waiting: number, redelivered: number, deadLetterProblem: string,
- *   transactions: string[], members: Member[], blockedKeys: BlockedKey[], stream?: string}} GroupPartition
- * @typedef {{id: string, clientId: string, host: string, instanceId: string, partitions: number}} KafkaMember
- * @typedef {Group & {partitions: GroupPartition[],
- *   kafka?: {protocol: string, state: string, members: KafkaMember[]}}} DescribedGroup
+ * @import { GroupDetails, GroupPartition, GroupRow } from 'hadron-api'
+ * @typedef {GroupRow | GroupDetails} Group
  */
 
 /** @param {{namespace: string, name: string}} group */
@@ -54,7 +43,7 @@ export function whyFollowing({ mirror }) {
   return mirror ? 'The group takes its progress from the source, until its stream is promoted.' : '';
 }
 
-/** @param {DescribedGroup} group */
+/** @param {GroupDetails} group */
 export function partitionCount({ partitions, unanswered }) {
   return partitions.length + unanswered.length;
 }
@@ -64,7 +53,7 @@ export function joinCommand(stream, group, create = false) {
   return commandLine(['sub', stream, `--group=${group}`, create && '--create']);
 }
 
-/** @param {{lag: number | null, lagMs: number | null}} figures */
+/** @param {Group | GroupPartition} figures */
 export function lagTime({ lag, lagMs }) {
   return lag === 0 ? '0s' : duration(lagMs);
 }
@@ -90,7 +79,7 @@ export function GroupState({ group }) {
  */
 export function NodeText({ text }) {
   useZone();
-  const zoned = text.replace(/(?<=(?:since|until|before) )\d{4}-[\d-]{5}T[\d:.]+Z/g, (time) => formatTime(time));
+  const zoned = text.replace(/(?<= )\d{4}-[\d-]{5}T[\d:.]+Z(?=[ ,;)]|$)/g, (time) => formatTime(time));
   return html`<${Text} value=${zoned.charAt(0).toUpperCase() + zoned.slice(1)} max=${1000} />`;
 }
 

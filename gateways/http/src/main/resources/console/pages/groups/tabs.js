@@ -18,9 +18,10 @@ import { MessageLink, placeOf } from '../messages/message.js';
 import { groupRoute, joinCommand, lagTime, NodeText, partitionCount, streamOf, whyFollowing } from './summary.js';
 
 /**
+ * @import { DelayedRow, GroupDetails, GroupPartition, GroupPartitionBlockedKey, GroupPartitionMember } from 'hadron-api'
+ * @import { Loaded } from '../../kit/poll.js'
  * @import { Column } from '../../kit/table.js'
- * @import { BlockedKey, DescribedGroup, GroupPartition, Member } from './summary.js'
- * @typedef {{group: DescribedGroup}} Props
+ * @typedef {{group: GroupDetails}} Props
  * @typedef {{partition: number, offset: number}} Place
  */
 
@@ -44,12 +45,12 @@ export function GroupTabs({ group }) {
     <${(tabs.find(({ id }) => id === tab) ?? tabs[0]).body} group=${group} />`;
 }
 
-/** @param {DescribedGroup} group */
+/** @param {GroupDetails} group */
 function blockedKeys({ partitions }) {
   return partitions.flatMap(({ partition, blockedKeys: keys }) => keys.map((key) => ({ ...key, partition })));
 }
 
-/** @param {DescribedGroup} group */
+/** @param {GroupDetails} group */
 function explanationIn(group) {
   return (/** @type {Place} */ place) =>
     objectHref('Stream', streamOf(group), { message: placeOf(place), why: true });
@@ -58,9 +59,9 @@ function explanationIn(group) {
 /** @param {Props} props */
 function Members({ group }) {
   // A member has one channel for each partition.
-  const identity = (/** @type {Member} */ member) => `${member.name}@${member.address}`;
+  const identity = (/** @type {GroupPartitionMember} */ member) => `${member.name}@${member.address}`;
   const rows = [...Map.groupBy(group.partitions.flatMap((partition) => partition.members), identity).values()];
-  /** @type {Column<Member[]>[]} */
+  /** @type {Column<GroupPartitionMember[]>[]} */
   const columns = [
     { title: 'Member', sort: ([{ name }]) => name, cell: ([{ name }]) => html`<${Text} value=${name} />` },
     { title: 'Address', cell: ([member]) => html`<${Text} mono value=${member.address} />` },
@@ -73,13 +74,13 @@ function Members({ group }) {
       command=${joinCommand(streamOf(group), group.name)} />`;
   return html`
     <${Table} label="Members" columns=${columns} rows=${rows} empty=${empty}
-      rowKey=${(/** @type {Member[]} */ [member]) => identity(member)} />`;
+      rowKey=${(/** @type {GroupPartitionMember[]} */ [member]) => identity(member)} />`;
 }
 
 /** @param {Props} props */
 function BlockedKeys({ group }) {
   const rows = blockedKeys(group);
-  /** @type {Column<BlockedKey & Place>[]} */
+  /** @type {Column<GroupPartitionBlockedKey & Place>[]} */
   const columns = [
     { title: 'Key', width: 180, cell: ({ key }) => html`<${InlineValue} value=${key || null} />` },
     {
@@ -101,6 +102,7 @@ function BlockedKeys({ group }) {
 /** @param {Props} props */
 function Delayed({ group }) {
   const name = fullName(group);
+  /** @type {Loaded<DelayedRow[]>} */
   const { data, error } = usePoll(`${groupRoute(group)}/delayed`, { limit: MOST_DELAYED });
   const cancel = (/** @type {string} */ message) => html`
     <${Action} small label="Cancel" title="Cancel the delayed message ${message}?" confirm="Cancel the message"
@@ -110,7 +112,7 @@ function Delayed({ group }) {
       command=${['group', 'delayed', name, `--cancel=${message}`]}>
       <p>This group will not get the message. Other groups still do.</p>
     <//>`;
-  /** @type {Column<Place & {due: string}>[]} */
+  /** @type {Column<DelayedRow>[]} */
   const columns = [
     { title: 'Message', width: 140, cell: (row) => html`<${MessageLink} stream=${streamOf(group)} ...${row} />` },
     { title: 'Due at', width: 200, cell: ({ due }) => html`<${Time} value=${due} />` },
@@ -123,7 +125,7 @@ function Delayed({ group }) {
   return html`
     <${Table} label="Delayed messages" columns=${columns} rows=${data} error=${error} rowKey=${placeOf}
       href=${explanationIn(group)} empty=${empty} />
-    ${data?.length >= MOST_DELAYED && html`
+    ${data && data.length >= MOST_DELAYED && html`
       <p class="label">The list ends at ${MOST_DELAYED} messages. The command lists more:</p>
       <${Command} text=${commandLine(['group', 'delayed', name, '--limit=10000'])} />`}`;
 }

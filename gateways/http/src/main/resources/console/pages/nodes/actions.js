@@ -5,14 +5,14 @@ import { html } from '../../kit/html.js';
 import { need } from '../../kit/rights.js';
 import { isUp } from './cluster.js';
 
-/** @import { Node } from './cluster.js' */
+/** @import { NodeRow, RebalanceResult } from 'hadron-api' */
 
 const OPERATE = [need('cluster: operate')];
 const MOVED_LEADERS = 'Where a leader moves, open transactions may be rolled back, '
   + 'and running tasks and messages lose an attempt.';
 
 export function Rebalance() {
-  const done = (/** @type {{changes: number}} */ { changes }) =>
+  const done = (/** @type {RebalanceResult} */ { changes }) =>
     changes > 0 ? `Started ${plural(changes, 'move')}` : 'There is nothing to move';
   return html`
     <${Action} label="Rebalance" icon="scale" title="Rebalance the cluster?" needs=${OPERATE} done=${done}
@@ -21,7 +21,7 @@ export function Rebalance() {
     <//>`;
 }
 
-/** @param {{node: Node, nodes: Node[]}} props */
+/** @param {{node: NodeRow, nodes: NodeRow[]}} props */
 export function NodeActions({ node: { id, mode }, nodes }) {
   const alone = !nodes.some((other) => other.id !== id && isUp(other) && other.mode === 'active');
   const noSuccessor = alone && 'No other active node can take over.';

@@ -4,12 +4,12 @@ import { html } from '../../kit/html.js';
 import { Notice, Progress } from '../../kit/state.js';
 import { isUp } from './cluster.js';
 
-/** @import { Node } from './cluster.js' */
+/** @import { NodeRow } from 'hadron-api' */
 
 /**
  * Returns each node's replicas and leaders before its drain. The cluster reports only the rest,
  * so progress counts from the first figures that this page has seen.
- * @param {Node[]} nodes
+ * @param {NodeRow[]} nodes
  */
 export function useDrainTotals(nodes) {
   const totals = useRef(/** @type {Map<string, number>} */ (new Map())).current;
@@ -19,7 +19,7 @@ export function useDrainTotals(nodes) {
   return totals;
 }
 
-/** @param {{node: Node, nodes: Node[], total: number}} props */
+/** @param {{node: NodeRow, nodes: NodeRow[], total: number}} props */
 export function DrainProgress({ node: { id, replicas, leaders, onlyCopies }, nodes, total }) {
   if (replicas + leaders === 0) {
     return html`<${Notice} tone="good" title="Node ${id} is empty">It can be stopped or removed.<//>`;

@@ -5,6 +5,8 @@ import { need } from '../../kit/rights.js';
 import { Notice, Progress } from '../../kit/state.js';
 import { Time } from '../../kit/time.js';
 
+/** @import { NodeRowHealing } from 'hadron-api' */
+
 const OBSTACLES = new Map([
   ['only-copy', 'It has the only copy of some data, so it is never removed.'],
   ['maintenance', 'Maintenance is announced.'],
@@ -14,7 +16,7 @@ const OBSTACLES = new Map([
   ['no-room', 'The spare nodes lack disk space or heap.'],
 ]);
 
-/** @param {{id: string, healing: import('./cluster.js').Healing}} props */
+/** @param {{id: string, healing: NodeRowHealing}} props */
 export function HealingProgress({ id, healing: { begun, dueInMs, rebuilt, replicas, obstacles } }) {
   const why = obstacles.map((word) => OBSTACLES.get(word) ?? word).join(' ');
   const tone = why ? 'warning' : 'accent';

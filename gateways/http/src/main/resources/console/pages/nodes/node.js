@@ -9,9 +9,9 @@ import { TrafficCharts } from '../overview/traffic.js';
 import { NodeActions } from './actions.js';
 import { isUp, NodeState } from './cluster.js';
 
-/** @import { Node } from './cluster.js' */
+/** @import { NodeRow } from 'hadron-api' */
 
-/** @param {{node: Node, nodes: Node[], onClose: () => void, children: import('preact').ComponentChildren}} props */
+/** @param {{node: NodeRow, nodes: NodeRow[], onClose: () => void, children: import('preact').ComponentChildren}} props */
 export function NodeDrawer({ node, nodes, onClose, children }) {
   const series = useSeries(`Node/${node.id}`);
   const facts = [

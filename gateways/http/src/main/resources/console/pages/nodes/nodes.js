@@ -13,11 +13,11 @@ import { DrainProgress, useDrainTotals } from './drain.js';
 import { HealingProgress, Maintenance } from './healing.js';
 import { NodeDrawer } from './node.js';
 
-/** @import { Cluster, Groups, Node, Trouble } from './cluster.js' */
+/** @import { ClusterDetails, ControlGroups, ControlGroupsTrouble, NodeRow } from 'hadron-api' */
 
 const CONTENTS = new Map([['SPC', 'Messages of'], ['SCC', 'Groups and pipelines of'], ['TXC', 'Transactions of']]);
 
-/** @type {import('../../kit/table.js').Column<Node>[]} */
+/** @type {import('../../kit/table.js').Column<NodeRow>[]} */
 const NODE_COLUMNS = [
   { title: 'Node', width: 88, cell: ({ id }) => html`<b>Node ${id}</b>`, sort: ({ id }) => id },
   { title: 'State', width: 128, cell: (node) => html`<${NodeState} node=${node} />`, sort: ({ state }) => state },
@@ -36,7 +36,7 @@ const NODE_COLUMNS = [
   },
 ];
 
-/** @type {import('../../kit/table.js').Column<Trouble>[]} */
+/** @type {import('../../kit/table.js').Column<ControlGroupsTrouble>[]} */
 const TROUBLE_COLUMNS = [
   { title: 'Log', cell: ({ group }) => group.replace(/^\w+/, (kind) => CONTENTS.get(kind) ?? kind) },
   {
@@ -59,7 +59,7 @@ export default function Nodes() {
   if (forbidden) return html`<${Page} title="Nodes"><${Empty} icon="lock" text=${forbidden} /><//>`;
 
   const open = nodes.find(({ id }) => id === selected);
-  const movesOf = (/** @type {Node} */ node) => node.healing
+  const movesOf = (/** @type {NodeRow} */ node) => node.healing
     ? html`<${HealingProgress} key=${node.id} id=${node.id} healing=${node.healing} />`
     : node.mode === 'draining' && html`
       <${DrainProgress} key=${node.id} node=${node} nodes=${nodes} total=${totals.get(node.id)} />`;
@@ -70,11 +70,11 @@ export default function Nodes() {
       ${cluster?.maintenanceUntil && html`<${Maintenance} until=${cluster.maintenanceUntil} />`}
       ${nodes.filter((node) => node !== open).map(movesOf)}
       <${Table} label="Nodes" columns=${NODE_COLUMNS} rows=${cluster?.nodes} error=${error} selected=${selected}
-        rowKey=${(/** @type {Node} */ { id }) => id} onOpen=${(/** @type {Node} */ { id }) => select(id)} />
+        rowKey=${(/** @type {NodeRow} */ { id }) => id} onOpen=${(/** @type {NodeRow} */ { id }) => select(id)} />
       ${groups && groups.troubles.length > 0 && html`
         <${Section} title="Logs in trouble" actions=${html`<${CutNote} ...${groups} />`}>
           <${Table} label="Troubles" columns=${TROUBLE_COLUMNS} rows=${groups.troubles}
-            rowKey=${(/** @type {Trouble} */ { group }) => group} />
+            rowKey=${(/** @type {ControlGroupsTrouble} */ { group }) => group} />
         <//>`}
       ${cluster && html`
         <p class="label">
@@ -85,13 +85,13 @@ export default function Nodes() {
     <//>`;
 }
 
-/** @param {Groups} props */
+/** @param {ControlGroups} props */
 function CutNote({ troubles, leaderless, underReplicated, unavailable }) {
   const cut = troubles.length < Math.max(leaderless, underReplicated, unavailable);
   return cut && html`<span class="label">The first ${count(troubles.length)}</span>`;
 }
 
-/** @param {Partial<Cluster>} props */
+/** @param {Partial<ClusterDetails>} props */
 function ClusterFigures({ nodes, groups }) {
   const up = nodes?.filter(isUp).length;
   const trouble = (/** @type {number | undefined} */ amount, tone = 'bad') =>

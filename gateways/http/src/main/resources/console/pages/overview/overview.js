@@ -16,7 +16,7 @@ import { nodesSummary, useCluster } from '../nodes/cluster.js';
 import { Traffic } from './traffic.js';
 import { useFirstMessages, Welcome } from './welcome.js';
 
-/** @import { Finding } from '../../kit/findings.js' */
+/** @import { Finding } from 'hadron-api' */
 
 const FIRST_FINDINGS = 6;
 
@@ -97,7 +97,7 @@ function FindingRow({ finding, worst }) {
 function FindingText({ finding: { text, object, stage } }) {
   const name = object.slice(object.indexOf('/') + 1);
   return text.split(' ').map((word, index, words) => {
-    const named = word === name || (word === stage && words[index - 1] === 'stage');
+    const named = word === name || index === words.indexOf(stage ?? '');
     return html`${index > 0 && ' '}<${named ? 'b' : 'span'}><${Text} value=${word} /><//>`;
   });
 }

@@ -14,7 +14,8 @@ import { Time } from '../../kit/time.js';
 import { toastError } from '../../kit/toast.js';
 
 /**
- * @typedef {{stream: string, partition: number, offset: number, timestamp: number, value: string | null}} Message
+ * @import { ClusterDetails, ObjectRow, RecordPreview } from 'hadron-api'
+ * @import { DescribedStream } from '../streams/facts.js'
  * @typedef {{namespace: string, name: string, status: {partitions?: {committedEnd: number}[]}}} Stream
  */
 
@@ -29,12 +30,12 @@ const REQUEST = { method: 'POST', path: '/streams/default/orders/records', query
 
 /**
  * Returns the newest messages of a cluster that had none when the page opened, else undefined.
- * @param {import('../nodes/cluster.js').Cluster | undefined} cluster
+ * @param {ClusterDetails | undefined} cluster
  */
 export function useFirstMessages(cluster) {
   const wasEmpty = useRef(/** @type {boolean | undefined} */ (undefined));
   const eligible = cluster && cluster.groups.total <= MAX_CONTROL_GROUPS && !missingRight([need('cluster: admin')]);
-  const seen = useRef({ ends: '', messages: /** @type {Message[]} */ ([]) });
+  const seen = useRef({ ends: '', messages: /** @type {RecordPreview[]} */ ([]) });
   return useLoad(async (signal) => {
     if (!eligible || wasEmpty.current === false) return undefined;
     const streams = await fewStreams(signal);
@@ -49,24 +50,24 @@ export function useFirstMessages(cluster) {
   }, [eligible]).data;
 }
 
-/** @param {AbortSignal} signal @returns {Promise<Stream[] | undefined>} */
+/** @param {AbortSignal} signal @returns {Promise<DescribedStream[] | undefined>} */
 async function fewStreams(signal) {
-  /** @type {Stream[]} */
+  /** @type {ObjectRow[]} */
   const listed = await get('/streams', {}, signal);
   if (listed.length > MAX_STREAMS) return undefined;
   return Promise.all(listed.map(({ namespace, name }) =>
     get(path`/objects/Stream/${namespace}/${name}`, {}, signal)));
 }
 
-/** @param {Stream[]} streams @param {AbortSignal} signal */
+/** @param {DescribedStream[]} streams @param {AbortSignal} signal */
 async function newestMessages(streams, signal) {
-  /** @type {Message[][]} */
+  /** @type {RecordPreview[][]} */
   const messages = await Promise.all(streams.map(({ namespace, name }) =>
     get(path`/streams/${namespace}/${name}/records`, { last: SHOWN, preview: 256 }, signal)));
   return messages.flat().sort((a, b) => a.timestamp - b.timestamp).slice(-SHOWN).reverse();
 }
 
-/** @param {{messages: Message[]}} props */
+/** @param {{messages: RecordPreview[]}} props */
 export function Welcome({ messages }) {
   return html`
     <section class="welcome card columns">

@@ -9,7 +9,11 @@ import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
 import { stateOf } from './schedule.js';
 
-/** @typedef {import('./schedule.js').Schedule} Row */
+/**
+ * @import { ObjectRow, ScheduleSpec, ScheduleStatus } from 'hadron-api'
+ * @import { Loaded } from '../../kit/poll.js'
+ * @typedef {Omit<ObjectRow, 'spec' | 'status'> & {spec: ScheduleSpec, status: ScheduleStatus}} Row
+ */
 
 const linkTo = (/** @type {Row} */ row) => objectHref('Schedule', fullName(row));
 
@@ -25,6 +29,7 @@ const COLUMNS = [
 
 export default function ScheduleList() {
   const [search] = useParam('search');
+  /** @type {Loaded<Row[]>} */
   const { data, error } = useList('/objects', { kind: 'Schedule', namespace: useNamespace() });
   const rows = data && matching(data, search);
   const findings = useFindings().findings?.filter(({ object }) => object.startsWith('Schedule/'));

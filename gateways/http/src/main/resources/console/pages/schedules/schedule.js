@@ -15,16 +15,13 @@ import { ScheduleOrders } from './orders.js';
 import { RecentRuns } from './runs.js';
 
 /**
- * @typedef {{cron: string, zone: string, stream: string, type: string}} Spec
- * @typedef {{state: string, problem: string, nextLocal: string[], partition: number, last: string | null,
- *   lastOffset: number | null, overdueSince: string | null, skipped: number, skippedFrom: string | null,
- *   paused: boolean, pausedSince: string | null}} Status
- * @typedef {{namespace: string, name: string, spec: Spec, status: Status}} Schedule
+ * @import { ObjectDetails, ScheduleSpec, ScheduleStatus, ZonedScheduleStatus } from 'hadron-api'
+ * @typedef {Omit<ObjectDetails, 'spec' | 'status'> & {spec: ScheduleSpec, status: ZonedScheduleStatus}} Schedule
  */
 
 const time = (/** @type {string | null} */ value) => html`<${Time} value=${value} />`;
 
-/** @param {Status} status */
+/** @param {ScheduleStatus} status */
 export function stateOf({ state, paused }) {
   if (paused) return html`<${State} tone="warning" icon="circle-pause">Paused<//>`;
   return html`<${State} tone=${state === 'waiting' ? 'good' : 'warning'}>${sentence(state)}<//>`;
@@ -32,7 +29,8 @@ export function stateOf({ state, paused }) {
 
 /** @param {Schedule} props */
 function Contents({ namespace, name, spec, status }) {
-  const { state, problem, last, lastOffset, overdueSince, skipped } = status;
+  const { state, problem, last, lastOffset, overdueSince } = status;
+  const skipped = status.skipped ?? 0;
   const stream = `${namespace}/${spec.stream}`;
   const event = objectHref('Stream', stream, { message: lastOffset !== null && `${status.partition}/${lastOffset}` });
   const never = state === 'unknown' ? UNKNOWN : 'none yet';

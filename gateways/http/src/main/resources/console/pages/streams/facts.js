@@ -1,12 +1,9 @@
 import { bytes } from '../../kit/format.js';
 
 /**
- * @typedef {{partition: number, leader: string, term: number, serving: boolean, dormant: boolean, lowMark: number,
- *   committedEnd: number, sizeBytes: number, compactedTo?: number, tombstonesRemovedTo?: number}} Partition
- * @typedef {{type?: string, partitions: number, replicas: number, mirror?: {link?: string, stream?: string},
- *   retention?: {time?: string, size?: string, compact?: boolean}}} Spec
- * @typedef {{namespace: string, name: string, id: number, spec: Spec}} Stream
- * @typedef {Stream & {status: {partitions?: Partition[]}}} DescribedStream
+ * @import { ObjectRow, StreamSpec, StreamStatus } from 'hadron-api'
+ * @typedef {Omit<ObjectRow, 'spec' | 'status'> & {spec: StreamSpec}} Stream
+ * @typedef {Stream & {status: StreamStatus}} DescribedStream
  */
 
 /** @param {Stream} stream */

@@ -13,10 +13,10 @@ import { CreateStream } from './create.js';
 import { badgesOf, retentionOf, sizeOf } from './facts.js';
 
 /**
+ * @import { GroupRow } from 'hadron-api'
  * @import { Column } from '../../kit/table.js'
  * @import { Loaded } from '../../kit/poll.js'
- * @import { Group } from '../groups/summary.js'
- * @import { Stream } from './facts.js'
+ * @import { DescribedStream, Stream } from './facts.js'
  */
 
 const SIZE_POLL_MS = 10_000;
@@ -27,7 +27,7 @@ export default function StreamList() {
   const [search] = useParam('search');
   /** @type {Loaded<Stream[]>} */
   const streams = useList('/streams', { namespace });
-  /** @type {Loaded<Group[]>} */
+  /** @type {Loaded<GroupRow[]>} */
   const groups = useList('/groups', { namespace });
   const rows = useMemo(() => streams.data && matching(streams.data, search), [streams.data, search]);
   const columns = useMemo(() => streamColumns(groups.data), [groups.data]);
@@ -45,7 +45,7 @@ export default function StreamList() {
 }
 
 /**
- * @param {Group[] | undefined} groups
+ * @param {GroupRow[] | undefined} groups
  * @returns {Column<Stream>[]}
  */
 function streamColumns(groups) {
@@ -80,6 +80,7 @@ function Size({ namespace, name }) {
     return () => clearTimeout(timer);
   }, []);
   const route = resting ? path`/objects/Stream/${namespace}/${name}` : null;
+  /** @type {Loaded<DescribedStream>} */
   const { data, error } = usePoll(route, {}, { everyMs: SIZE_POLL_MS });
   return data ? sizeOf(data) : error && html`<span class="muted" title=${error.message}>unknown</span>`;
 }

@@ -22,11 +22,12 @@ import { PublishDialog } from '../messages/publish.js';
 import { badgesOf, sizeOf, whyReadOnly } from './facts.js';
 
 /**
+ * @import { GroupRow, StreamStatusPartition } from 'hadron-api'
  * @import { Loaded } from '../../kit/poll.js'
- * @import { DescribedStream, Partition } from './facts.js'
+ * @import { DescribedStream } from './facts.js'
  */
 
-/** @param {Partition} row */
+/** @param {StreamStatusPartition} row */
 function stateOf(row) {
   if (!row.serving) {
     return 'Not serving';
@@ -34,7 +35,7 @@ function stateOf(row) {
   return row.dormant ? 'Dormant' : 'Serving';
 }
 
-/** @type {import('../../kit/table.js').Column<Partition>[]} */
+/** @type {import('../../kit/table.js').Column<StreamStatusPartition>[]} */
 const PARTITION_COLUMNS = [
   { title: 'Partition', width: 100, sort: (row) => row.partition, cell: (row) => row.partition },
   {
@@ -53,7 +54,7 @@ const PARTITION_COLUMNS = [
   { ...countColumn('Size', (row) => row.sizeBytes), cell: (row) => bytes(row.serving ? row.sizeBytes : null) },
 ];
 
-/** @type {import('../../kit/table.js').Column<Partition>[]} */
+/** @type {import('../../kit/table.js').Column<StreamStatusPartition>[]} */
 const COMPACTED_COLUMNS = [
   ...PARTITION_COLUMNS,
   countColumn('Compacted to', (row) => row.compactedTo ?? null),
@@ -121,6 +122,7 @@ function Traffic({ stream }) {
 function StreamTabs({ described }) {
   const { namespace, name, spec, status } = described;
   const stream = fullName(described);
+  /** @type {Loaded<GroupRow[]>} */
   const groups = usePoll('/groups', { stream });
   const forbidden = missingRight([need('consume', stream)]);
   const [tab, setTab] = useParam('tab', 'messages');
@@ -139,8 +141,8 @@ function StreamTabs({ described }) {
       body: html`
         <${Table} label="Partitions" columns=${spec.retention?.compact ? COMPACTED_COLUMNS : PARTITION_COLUMNS}
           rows=${status.partitions ?? []}
-          rowKey=${(/** @type {Partition} */ row) => row.partition}
-          href=${(/** @type {Partition} */ row) => objectHref('Stream', stream, { partition: row.partition })} />`,
+          rowKey=${(/** @type {StreamStatusPartition} */ row) => row.partition}
+          href=${(/** @type {StreamStatusPartition} */ row) => objectHref('Stream', stream, { partition: row.partition })} />`,
     },
     {
       id: 'groups',

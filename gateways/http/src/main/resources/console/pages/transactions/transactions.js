@@ -15,8 +15,8 @@ import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
 
 /**
- * @typedef {{id: string, state: string, ageMs: number, client: string, records: number, acks: number,
- *   waitsFor: string, participants: string[]}} Transaction
+ * @import { TransactionRow } from 'hadron-api'
+ * @import { Loaded } from '../../kit/poll.js'
  */
 
 /** @type {Record<string, {tone: string, meaning: string} | undefined>} */
@@ -29,10 +29,10 @@ const STATES = {
   'forgotten': { tone: 'neutral', meaning: 'It ended so long ago that its outcome is no longer stored.' },
 };
 
-/** @param {Transaction} transaction */
+/** @param {TransactionRow} transaction */
 const badge = ({ state }) => html`<${State} tone=${STATES[state]?.tone}>${sentence(state)}<//>`;
 
-/** @type {import('../../kit/table.js').Column<Transaction>[]} */
+/** @type {import('../../kit/table.js').Column<TransactionRow>[]} */
 const COLUMNS = [
   { title: 'Transaction', mono: true, width: 190, cell: (row) => row.id },
   { title: 'State', width: 130, cell: badge },
@@ -43,7 +43,7 @@ const COLUMNS = [
   { title: 'Acks', numeric: true, optional: true, cell: (row) => count(row.acks) },
 ];
 
-/** @param {{transaction: Transaction}} props */
+/** @param {{transaction: TransactionRow}} props */
 function Abort({ transaction: { id, state } }) {
   return html`
     <${Action} label="Abort" icon="ban" title="Abort transaction ${id}?" typeName=${id}
@@ -54,7 +54,7 @@ function Abort({ transaction: { id, state } }) {
     <//>`;
 }
 
-/** @param {Transaction} transaction */
+/** @param {TransactionRow} transaction */
 function details(transaction) {
   const { state, waitsFor, ageMs, client, records, acks, participants } = transaction;
   return html`
@@ -74,6 +74,7 @@ function details(transaction) {
 
 /** @param {{id: string, onClose: () => void}} props */
 function TransactionDrawer({ id, onClose }) {
+  /** @type {Loaded<TransactionRow>} */
   const loaded = usePoll(path`/transactions/${id}`);
   return html`
     <${Drawer} title=${html`Transaction <${Text} value=${id} />`} onClose=${onClose}
@@ -87,7 +88,7 @@ function Transactions() {
   const [filter, setFilter] = useParam('q');
   const { data, error } = useReport('/transactions');
   const wanted = filter.trim();
-  const rows = data?.json.filter((/** @type {Transaction} */ row) =>
+  const rows = data?.json.filter((/** @type {TransactionRow} */ row) =>
     [row.id, row.client, ...row.participants].some((text) => text.includes(wanted)));
   const none = data?.incomplete ? 'The nodes that answered have no transaction.' : 'No transaction is unfinished.';
   const empty = wanted
@@ -100,8 +101,8 @@ function Transactions() {
     <${Notes} notes=${data?.notes} />
     <${Toolbar}><${Search} placeholder="Id, client or stream" value=${filter} onChange=${setFilter} /><//>
     <${Table} label="Transactions" columns=${COLUMNS} rows=${rows} error=${error} empty=${empty} selected=${id}
-      rowKey=${(/** @type {Transaction} */ row) => row.id}
-      onOpen=${(/** @type {Transaction} */ row) => setId(row.id)} />
+      rowKey=${(/** @type {TransactionRow} */ row) => row.id}
+      onOpen=${(/** @type {TransactionRow} */ row) => setId(row.id)} />
     ${id && html`<${TransactionDrawer} id=${id} onClose=${() => setId('')} />`}`;
 }
 
