@@ -49,21 +49,6 @@ public final class ObjectFacts {
         return facts.path("paused").asBoolean();
     }
 
-    /** Returns the time at which a connector, job, account or plugin was created. */
-    public long createdMs() {
-        return facts.path("createdMs").asLong();
-    }
-
-    /** Returns the cluster's level, which comes with the objects of workers; 0 = unknown. */
-    public int featureLevel() {
-        return facts.path("featureLevel").asInt();
-    }
-
-    /** Returns the cluster's clock, which comes with the stream of the workers' reports. */
-    public long nowMs() {
-        return facts.required("nowMs").asLong();
-    }
-
     /** Returns null unless the object is a namespace with a disk quota. */
     public @Nullable NamespaceStatus diskUse() {
         JsonNode quota = facts.get("diskQuotaBytes");
