@@ -1,5 +1,39 @@
 // Generated from the records of the HTTP API by ApiTypesTest. Do not edit.
 
+/** The spec of the kind Account. */
+export interface AccountSpec {
+  /** The address, without user and password. */
+  endpoint?: string | number;
+  /** The region at AWS. */
+  region?: string | number;
+  /** With ambient, the worker uses its own rights at AWS. */
+  credentials?: 'secrets' | 'ambient';
+  /** The most calls a second, in the whole cluster. */
+  rate?: string | number;
+  /** For each secret, the name of a file in the workers' --secrets. */
+  secrets?: Record<string, string | number>;
+  /** The settings of the source, sink or account. */
+  config?: Record<string, string | number>;
+}
+
+/** A connector or a job that uses an Account. */
+export interface AccountStatusUser {
+  /** the kind of its document */
+  kind: 'Connector' | 'Job';
+  /** its name in the namespace */
+  name: string;
+  /** only for a connector */
+  state?: ConnectorState;
+  /** its present failure */
+  error: string | null;
+  /** since its workers started */
+  calls: number;
+  /** over the last ten seconds */
+  callsPerSecond: number;
+  /** how long rate limits have held it back */
+  throttledMs: number;
+}
+
 /** An entry of the audit: a possible loss of data, or a record of `_hadron/audit`. Only a record has the fields from `node` on. */
 export interface AuditRow {
   /** by the clock of the node that got the request */
@@ -55,6 +89,18 @@ export interface CancelResult {
   cancelled: number;
   /** the ids of up to 1,000 of them; only if a key chose them */
   instances?: string[];
+}
+
+/** A delayed message that a group has finished without delivering it. */
+export interface CancelledMessage {
+  /** the group with its namespace */
+  group: string;
+  /** the partition of the message */
+  partition: number;
+  /** the offset of the message */
+  offset: number;
+  /** always true */
+  cancelled: boolean;
 }
 
 /** Planned or applied changes of objects. */
@@ -115,6 +161,16 @@ export interface ChangeRowField {
   from: string;
   /** the new value; empty = it is removed */
   to: string;
+}
+
+/** The points of the charts of one subject. */
+export interface ChartPoints {
+  /** the end of each step, in milliseconds since 1970 */
+  time: number[];
+  /** the length of a step; the last one may be shorter */
+  stepMs: number;
+  /** a value for each time, by the name of the measure, such as `recordsIn` or `lag`. Records are per second, and null is a gap */
+  series: Record<string, (number | null)[]>;
 }
 
 /** The cluster as the answering node sees it. */
@@ -195,6 +251,84 @@ export interface ConnectorRow {
   retried?: number;
   /** the tasks or records that this order has dropped */
   discarded?: number;
+  /** starts a matching worker; only if waitsFor advises it */
+  command?: string;
+  /** the first record that stops the source until it is skipped */
+  badRecord?: StoredTextsBadRecord;
+}
+
+/** The spec of the kind Connector. */
+export interface ConnectorSpec {
+  /** The type or plugin that reads the input. */
+  source?: string | number;
+  /** The type or plugin that gets the records. */
+  sink?: string | number;
+  /** The code that handles each task. */
+  run?: string | number;
+  /** The stream that gets the records. */
+  output?: string | number;
+  /** The Account with the address and secrets of the other system. */
+  account?: string | number;
+  /** Tasks at a time; for a sink, calls on each worker. */
+  parallel?: string | number;
+  /** The most calls a second, in the whole cluster. */
+  rate?: string | number;
+  /** The longest turn, call or attempt. */
+  timeout?: string | number;
+  /** The labels that a worker must have. */
+  workers?: Record<string, string | number>;
+  /** The settings of the source, sink or account. */
+  config?: Record<string, string | number>;
+  /** The settings of the code. */
+  settings?: Record<string, string | number>;
+  /** The stream that a sink reads. */
+  input?: string | number;
+  /** Whether a sink keeps the order of each key. */
+  ordering?: 'none' | 'key';
+  /** Written by: hadron connector reset. */
+  reset?: string | number;
+  /** Written by: hadron connector skip. */
+  skip?: string | number;
+  /** The PIPELINE/STAGE that run works on. */
+  stage?: string | number;
+  /** Written by a running restore. */
+  restore?: string | number;
+  /** Follows a connector of another cluster. */
+  mirror?: {
+    /** The link to that cluster. */
+    link: string | number;
+    /** The connector's id there. */
+    id: string | number;
+  };
+  /** With sink: job, the job that is submitted for each record. */
+  job?: {
+    /** The code that handles each task. */
+    run: string | number;
+    /** The type or plugin that reads the input. */
+    source: string | number;
+    /** The stream that gets the records. */
+    output?: string | number;
+    /** The Account with the address and secrets of the other system. */
+    account?: string | number;
+    /** Tasks at a time; for a sink, calls on each worker. */
+    parallel?: string | number;
+    /** The most calls a second, in the whole cluster. */
+    rate?: string | number;
+    /** The longest turn, call or attempt. */
+    timeout?: string | number;
+    /** The labels that a worker must have. */
+    workers?: Record<string, string | number>;
+    /** The settings of the source, sink or account. */
+    config?: Record<string, string | number>;
+    /** The settings of the code. */
+    settings?: Record<string, string | number>;
+    /** The attempts of each task. */
+    attempts?: string | number;
+    /** Waits for older jobs with this lock. */
+    lock?: string | number;
+    /** The time from the job's end to its deletion. */
+    keep?: string | number;
+  };
 }
 
 /** The state of a connector; the first that applies wins. FOLLOWING copies the progress of a link's source, HALTED has no worker that can run it, PARKED needs an operator, and RETRYING backs off after a failure. */
@@ -332,6 +466,26 @@ export interface DeadLetterRowOrigin {
   group: string;
   /** in milliseconds since 1970 */
   timestamp: number;
+}
+
+/** A message that a group holds back until it is due. */
+export interface DelayedRow {
+  /** the partition of the message */
+  partition: number;
+  /** the offset of the message */
+  offset: number;
+  /** the earliest time of its delivery */
+  due: string;
+  /** the time left; 0 if it is due */
+  dueInMs: number;
+}
+
+/** A group that was deleted. */
+export interface DeletedGroup {
+  /** such as `Group/shop/billing` */
+  object: string;
+  /** always true */
+  deleted: boolean;
 }
 
 /** A node and its control groups. */
@@ -473,6 +627,261 @@ export interface FailureBody {
   result?: unknown;
   /** after a publish: the receipt of each record, or null if it is not confirmed */
   receipts?: (ReceiptRow | null)[];
+}
+
+/** A trouble that needs a person. */
+export interface Finding {
+  /** critical if work is refused, or data is at risk */
+  severity: 'critical' | 'warning';
+  /** a stable word for the trouble */
+  kind: 'node-down' | 'no-controller' | 'only-copy' | 'healing-blocked' | 'lost-replicas' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'expiring-certificate';
+  /** such as `Group/shop/billing`, `Node/2` or `Cluster` */
+  object: string;
+  /** the trouble, for people */
+  text: string;
+  /** the number of messages, tasks or other things concerned */
+  count?: number;
+  /** what to do */
+  advice: string;
+  /** a command that shows or mends the trouble; empty = none */
+  command: string;
+  /** the stage of the pipeline */
+  stage?: string;
+  /** the blocked key, or the key of the last of the events */
+  key?: string;
+  /** the stream of the blocking message, the dead letters or the events, with its namespace */
+  stream?: string;
+  /** the partition of the blocking message, or of the stopped mirror */
+  partition?: number;
+  /** the offset of the blocking message */
+  offset?: number;
+  /** the source of the last of the events */
+  producer?: string;
+  /** the obstacle to the healing of a node, such as `no-spare-node` */
+  reason?: string;
+}
+
+/** A consumer group, partition by partition. */
+export interface GroupDetails {
+  /** the namespace of the group */
+  namespace: string;
+  /** the name; `kafka:ID` for a group of Kafka's clients */
+  name: string;
+  /** the stream that it reads; for a group of Kafka's clients all streams, joined by commas */
+  stream: string;
+  /** the unique id of the group; 0 for a group of Kafka's clients */
+  id: number;
+  /** whether deliveries are paused in all partitions that have answered */
+  paused: boolean;
+  /** whether the group follows its original at the source of a mirror, and so has no members */
+  mirror: boolean;
+  /** the stream for dead letters; empty = none */
+  deadLetter: string;
+  /** the number of connected consumers */
+  members: number | null;
+  /** messages that were delivered at least once, and are not finished */
+  outstanding: number | null;
+  /** messages that a member holds now */
+  inFlight: number | null;
+  /** messages that wait for their redelivery */
+  waiting: number | null;
+  /** messages that were given up, and are not in the dead-letter stream yet */
+  deadLettering: number | null;
+  /** unfinished messages that an open transaction has published */
+  undecided: number | null;
+  /** messages whose ack is part of an open transaction */
+  locked: number | null;
+  /** messages that are not due yet; they count neither as outstanding nor as lag */
+  delayed: number | null;
+  /** messages that wait for an earlier one of their key */
+  behindKey: number | null;
+  /** unfinished messages, delivered or not */
+  lag: number | null;
+  /** the age of the oldest unfinished message */
+  lagMs: number | null;
+  /** whether all partitions have answered. Otherwise the figures are lower bounds, or null if none has */
+  complete: boolean;
+  /** the partitions that the figures lack */
+  unanswered: GroupPartitionUnanswered[];
+  /** the partitions that have answered */
+  partitions: GroupPartition[];
+  /** only for a group of Kafka's clients */
+  kafka?: KafkaMembership;
+}
+
+/** A consumer group in one partition. */
+export interface GroupPartition {
+  /** the partition, from 0 */
+  partition: number;
+  /** the next offset to deliver for the first time. For Kafka's clients the committed offset, or -1 without one */
+  head: number;
+  /** the offset after the last committed record */
+  committedEnd: number;
+  /** the first offset that is still available */
+  lowMark: number;
+  /** the oldest offset that is delivered and not finished; -1 = none */
+  oldestOutstanding: number;
+  /** messages that were delivered at least once, and are not finished */
+  outstanding: number;
+  /** messages that a member holds now */
+  inFlight: number;
+  /** messages that wait for their redelivery */
+  waiting: number;
+  /** messages that were given up, and are not in the dead-letter stream yet */
+  deadLettering: number;
+  /** unfinished messages that an open transaction has published */
+  undecided: number;
+  /** messages whose ack is part of an open transaction */
+  locked: number;
+  /** messages that are not due yet; they count neither as outstanding nor as lag */
+  delayed: number;
+  /** messages that wait for an earlier one of their key */
+  behindKey: number;
+  /** why the next dead letter cannot be written; empty = no problem */
+  deadLetterProblem: string;
+  /** unfinished messages, delivered or not */
+  lag: number;
+  /** the age of the oldest unfinished message */
+  lagMs: number;
+  /** the running count of acknowledged messages */
+  acked: number;
+  /** the running count of repeated deliveries */
+  redelivered: number;
+  /** the running count of messages that were copied to the dead-letter stream */
+  deadLettered: number;
+  /** the running count of messages that a consumer rejected */
+  rejected: number;
+  /** the running count of messages that left the stream before they were finished */
+  skipped: number;
+  /** grows with each seek */
+  epoch: number;
+  /** the term of the leader that manages the group in this partition */
+  term: number;
+  /** the ids of up to five transactions that undecided and locked messages wait for */
+  transactions: string[];
+  /** up to three keys that wait for the oldest messages */
+  blockedKeys: GroupPartitionBlockedKey[];
+  /** the consumers that are connected to this partition */
+  members: GroupPartitionMember[];
+  /** the partition's stream with its namespace; only for a group of Kafka's clients */
+  stream?: string;
+}
+
+/** A key whose messages wait for an earlier one. */
+export interface GroupPartitionBlockedKey {
+  /** for display: shortened, and hexadecimal if it is not text */
+  key: string;
+  /** the message that the others wait for */
+  offset: number;
+  /** the number of messages that wait */
+  behind: number;
+  /** when the oldest of them began to wait */
+  since: string;
+  /** the state of the awaited message, for people */
+  state: string;
+}
+
+/** A consumer that is connected to a partition. */
+export interface GroupPartitionMember {
+  /** the name that the consumer gave itself */
+  name: string;
+  /** the address of its client */
+  address: string;
+  /** the messages that it holds */
+  inFlight: number;
+  /** the further messages that it accepts now */
+  credit: number;
+}
+
+/** A partition whose leader has not answered for a group. */
+export interface GroupPartitionUnanswered {
+  /** the partition, from 0 */
+  partition: number;
+  /** the node that was asked; empty = none, or unknown */
+  node: string;
+  /** the error code */
+  code: string;
+  /** the reason, for people */
+  message: string;
+  /** the partition's stream; only in the details of a group of Kafka's clients */
+  stream?: string;
+}
+
+/** A consumer group in a list. A group of Kafka's clients has a row for each of its streams. */
+export interface GroupRow {
+  /** the namespace of the group */
+  namespace: string;
+  /** the name; `kafka:ID` for a group of Kafka's clients */
+  name: string;
+  /** the stream that it reads; empty for a group of Kafka's clients without streams */
+  stream: string;
+  /** whether deliveries are paused in all partitions that have answered */
+  paused: boolean;
+  /** whether the group follows its original at the source of a mirror, and so has no members */
+  mirror: boolean;
+  /** the stream for dead letters; empty = none */
+  deadLetter: string;
+  /** the number of partitions, answered or not */
+  partitions: number;
+  /** the number of connected consumers */
+  members: number | null;
+  /** messages that were delivered at least once, and are not finished */
+  outstanding: number | null;
+  /** messages that a member holds now */
+  inFlight: number | null;
+  /** messages that wait for their redelivery */
+  waiting: number | null;
+  /** messages that were given up, and are not in the dead-letter stream yet */
+  deadLettering: number | null;
+  /** unfinished messages that an open transaction has published */
+  undecided: number | null;
+  /** messages whose ack is part of an open transaction */
+  locked: number | null;
+  /** messages that are not due yet; they count neither as outstanding nor as lag */
+  delayed: number | null;
+  /** messages that wait for an earlier one of their key */
+  behindKey: number | null;
+  /** unfinished messages, delivered or not */
+  lag: number | null;
+  /** the age of the oldest unfinished message */
+  lagMs: number | null;
+  /** whether all partitions have answered. Otherwise the figures are lower bounds, or null if none has */
+  complete: boolean;
+  /** the partitions that the figures lack */
+  unanswered: GroupPartitionUnanswered[];
+}
+
+/** The spec of the kind Group. */
+export interface GroupSpec {
+  /** The stream to consume. A change replaces the group. */
+  stream: string;
+  /** Follows the group of this name at the source of a mirror. */
+  mirror?: boolean;
+  /** Whether the messages of a key keep their order. */
+  ordering?: 'none' | 'key';
+  /** Whether a failed message holds up its key. Needs ordering: key. */
+  onFailure?: 'hold' | 'skip' | 'deadLetter';
+  /** The unsettled messages of one partition that all members may hold. */
+  maxInFlight?: number;
+  /** Attempts before a message goes to the dead-letter stream, if any. */
+  maxDeliveries?: number;
+  /** The delay after a failed attempt. It doubles each time. */
+  backoff?: {
+    /** The first delay. */
+    from?: string;
+    /** The longest delay. At most 7d. */
+    to?: string;
+  };
+  /** A message that is not settled in this time goes to another consumer. */
+  ackTimeout?: string;
+  /** The most unfinished messages of one partition. By default 1000000, or 100000 with ordering: key. */
+  maxOutstanding?: number;
+  /** The stream that gets the messages that are given up. */
+  deadLetter?: string;
+  /** Where a new group begins: first, latest, an offset or a time. */
+  start?: string;
+  /** Whether the group passes open transactions, or waits for them. */
+  openTransactions?: 'skip' | 'wait';
 }
 
 /** The value of one header. */
@@ -626,6 +1035,8 @@ export interface InstanceStep {
   text: string;
   /** of the item, from 0; null = the line is not about an item */
   index: number | null;
+  /** only for a failure that a retry alone cannot mend */
+  cause?: 'EVENT_NOT_KEPT' | 'AWAITED_EVENT_NOT_KEPT' | 'WAIT_WITHOUT_KEY';
 }
 
 /** The event of an instance, or one record of an output. */
@@ -642,6 +1053,29 @@ export interface InstanceValue {
   record?: RecordRow;
   /** the record has only the beginning of its value */
   cut?: boolean;
+}
+
+/** The spec of the kind Issuer. */
+export interface IssuerSpec {
+  /** The exact iss of the tokens, such as https://id.example.org. */
+  issuer: string;
+  /** Must be in the aud of a token. */
+  audience: string;
+  /** The roles of the subjects. */
+  roles?: {
+    /** A claim of the token. Without it every subject gets the role. */
+    claim?: string;
+    /** The value that the claim must have. */
+    value?: string;
+    /** The role that these subjects get. */
+    role: string;
+  }[];
+  /** The key set (JWKS), or its URL. By default it is found by discovery. */
+  keys?: string;
+  /** The certificates to trust, as PEM text. By default those of the JVM. */
+  authorities?: string;
+  /** Lets the subjects start sessions. */
+  login?: boolean;
 }
 
 /** A job, with its counts and the cause of its wait. */
@@ -678,6 +1112,8 @@ export interface JobRow {
   endedAt: string | null;
   /** the size of its result; null unless it is DONE */
   resultBytes: number | null;
+  /** starts a matching worker; only if waitsFor advises it */
+  command?: string;
 }
 
 /** The numbers of the tasks of a job. */
@@ -692,8 +1128,37 @@ export interface JobRowTasks {
   done: number;
 }
 
-/** The spec of a document. */
-export type JobSpec = Record<string, unknown>;
+/** The spec of the kind Job. */
+export interface JobSpec {
+  /** The code that handles each task. */
+  run: string | number;
+  /** The type or plugin that reads the input. */
+  source: string | number;
+  /** The stream that gets the records. */
+  output?: string | number;
+  /** The Account with the address and secrets of the other system. */
+  account?: string | number;
+  /** Tasks at a time; for a sink, calls on each worker. */
+  parallel?: string | number;
+  /** The most calls a second, in the whole cluster. */
+  rate?: string | number;
+  /** The longest turn, call or attempt. */
+  timeout?: string | number;
+  /** The labels that a worker must have. */
+  workers?: Record<string, string | number>;
+  /** The settings of the source, sink or account. */
+  config?: Record<string, string | number>;
+  /** The settings of the code. */
+  settings?: Record<string, string | number>;
+  /** The attempts of each task. */
+  attempts?: string | number;
+  /** Waits for older jobs with this lock. */
+  lock?: string | number;
+  /** The time from the job's end to its deletion. */
+  keep?: string | number;
+  /** Written by a running restore. */
+  restore?: string | number;
+}
 
 /** The result of one task of a job. */
 export interface JobTaskResult {
@@ -707,6 +1172,30 @@ export interface JobTaskResult {
   value: unknown;
   /** present if the result is neither JSON nor text */
   valueEncoding?: 'base64';
+}
+
+/** The members of a group of Kafka's clients, and the state of their protocol. */
+export interface KafkaMembership {
+  /** `classic`, `consumer`, or `none` if the group only keeps offsets */
+  protocol: string;
+  /** Kafka's word for the state, such as `Stable` or `Empty` */
+  state: string;
+  /** all members, also those without partitions */
+  members: KafkaMembershipMember[];
+}
+
+/** One of Kafka's clients in a group. */
+export interface KafkaMembershipMember {
+  /** unique in the group */
+  id: string;
+  /** the client's `client.id` */
+  clientId: string;
+  /** the client's address */
+  host: string;
+  /** the client's `group.instance.id`; empty = not a static member */
+  instanceId: string;
+  /** the number of partitions that it has */
+  partitions: number;
 }
 
 /** Dead letters, counted by their reasons. */
@@ -737,6 +1226,16 @@ export interface LetterReasonsCount {
   lastMs: number;
 }
 
+/** The spec of the kind Link. */
+export interface LinkSpec {
+  /** Nodes of the source, such as hadron+tls://HOST:PORT,HOST:PORT. */
+  url: string;
+  /** The folder in links.directory with token and ca.pem. Needs TLS. */
+  credentials?: string;
+  /** The most bytes that each node copies in a second. At least 1KiB. */
+  rate?: string;
+}
+
 /** The result of checking documents without a cluster. */
 export interface LintResult {
   /** the number of well-formed documents */
@@ -758,6 +1257,26 @@ export interface LoginBody {
 export interface MaintenanceResult {
   /** its end in ISO 8601; empty = it has ended */
   maintenanceUntil: string;
+}
+
+/** The state of one message in a group. */
+export interface MessageExplanation {
+  /** the stream with its namespace */
+  stream: string;
+  /** the partition of the message */
+  partition: number;
+  /** the offset of the message */
+  offset: number;
+  /** the group with its namespace */
+  group: string;
+  /** a stable code, such as `IN_FLIGHT`, `BEHIND_KEY` or `FINISHED` */
+  reason: string;
+  /** the explanation for people */
+  text: string;
+  /** the offset of the earlier message of its key that it waits for */
+  blockedBy?: number;
+  /** the id of the open transaction that it waits for */
+  transaction?: string;
 }
 
 /** The state of one partition of a mirror. */
@@ -800,6 +1319,93 @@ export interface MirrorPartitionFollower {
   open: number | null;
   /** of that state; null = unknown */
   ageSeconds: number | null;
+}
+
+/** The changes that create mirrors, and the objects that follow with them. */
+export interface MirrorResult {
+  /** whether the changes were made; false for a plan */
+  applied: boolean;
+  /** the version of the metadata after the request; 0 if there was nothing to delete */
+  version: number;
+  /** the number of objects for each action */
+  summary: ChangeReportSummary;
+  /** one for each object, also for an unchanged one */
+  changes: ChangeRow[];
+  /** all problems; with any of them, nothing is applied */
+  problems: ProblemRow[];
+  /** notes for people, such as the objects that were left out */
+  warnings: string[];
+}
+
+/** A group after a seek. */
+export interface MovedGroup {
+  /** the namespace of the group */
+  namespace: string;
+  /** the name; `kafka:ID` for a group of Kafka's clients */
+  name: string;
+  /** the stream that it reads; for a group of Kafka's clients all streams, joined by commas */
+  stream: string;
+  /** the unique id of the group; 0 for a group of Kafka's clients */
+  id: number;
+  /** whether deliveries are paused in all partitions that have answered */
+  paused: boolean;
+  /** whether the group follows its original at the source of a mirror, and so has no members */
+  mirror: boolean;
+  /** the stream for dead letters; empty = none */
+  deadLetter: string;
+  /** the number of connected consumers */
+  members: number | null;
+  /** messages that were delivered at least once, and are not finished */
+  outstanding: number | null;
+  /** messages that a member holds now */
+  inFlight: number | null;
+  /** messages that wait for their redelivery */
+  waiting: number | null;
+  /** messages that were given up, and are not in the dead-letter stream yet */
+  deadLettering: number | null;
+  /** unfinished messages that an open transaction has published */
+  undecided: number | null;
+  /** messages whose ack is part of an open transaction */
+  locked: number | null;
+  /** messages that are not due yet; they count neither as outstanding nor as lag */
+  delayed: number | null;
+  /** messages that wait for an earlier one of their key */
+  behindKey: number | null;
+  /** unfinished messages, delivered or not */
+  lag: number | null;
+  /** the age of the oldest unfinished message */
+  lagMs: number | null;
+  /** whether all partitions have answered. Otherwise the figures are lower bounds, or null if none has */
+  complete: boolean;
+  /** the partitions that the figures lack */
+  unanswered: GroupPartitionUnanswered[];
+  /** the partitions that have answered */
+  partitions: GroupPartition[];
+  /** only for a group of Kafka's clients */
+  kafka?: KafkaMembership;
+  /** the delayed messages before the new position that still come when they are due */
+  keptDelayed: number;
+  /** consequences of the seek, for people */
+  warnings: string[];
+}
+
+/** The spec of the kind Namespace. */
+export interface NamespaceSpec {
+  /** Limits for all streams of the namespace together. */
+  quota?: {
+    /** The most partitions. */
+    partitions?: number;
+    /** The most bytes, for one copy of the records. */
+    disk?: string;
+  };
+}
+
+/** The use of the disk quota of a namespace. */
+export interface NamespaceStatus {
+  /** the bytes that count against the quota */
+  diskUsedBytes: number;
+  /** the quota, from which on the namespace takes no new records */
+  diskQuotaBytes: number;
 }
 
 /** A record that a worker sends. */
@@ -939,6 +1545,306 @@ export interface NodeRowHealing {
   obstacles: string[];
 }
 
+/** An object and its state. */
+export interface ObjectDetails {
+  /** such as `Stream`; it decides the form of spec and status */
+  kind: string;
+  /** empty for a kind outside namespaces */
+  namespace: string;
+  /** unique for its kind and namespace */
+  name: string;
+  /** differs from that of an earlier object with this name; 0 for a built-in role */
+  id: number;
+  /** grows with each change of the object */
+  revision: number;
+  /** the branch that manages the object; empty = none */
+  branch: string;
+  /** the revision of that branch */
+  branchRevision: number;
+  /** the labels of its document */
+  labels: Record<string, string>;
+  /** the spec of its document */
+  spec: Spec;
+  /** the state now; without fields for a kind that has none */
+  status: ObjectStatus;
+}
+
+/** An object in a list. */
+export interface ObjectRow {
+  /** such as `Stream`; it decides the form of spec and status */
+  kind: string;
+  /** empty for a kind outside namespaces */
+  namespace: string;
+  /** unique for its kind and namespace */
+  name: string;
+  /** differs from that of an earlier object with this name; 0 for a built-in role */
+  id: number;
+  /** grows with each change of the object */
+  revision: number;
+  /** the branch that manages the object; empty = none */
+  branch: string;
+  /** the revision of that branch */
+  branchRevision: number;
+  /** the labels of its document */
+  labels: Record<string, string>;
+  /** the spec of its document */
+  spec: Spec;
+  /** only for a namespace with a disk quota, and in a list of the kind Schedule */
+  status?: ObjectRowStatus;
+}
+
+/** The state that comes with a list. */
+export type ObjectRowStatus = NamespaceStatus | ScheduleStatus;
+
+/** The state of an object. Its form depends on the kind of the object. */
+export type ObjectStatus = NamespaceStatus | StreamStatus | ZonedScheduleStatus | ObjectStatusOfGroup | ObjectStatusOfPipeline | ObjectStatusOfConnector | ObjectStatusOfJob | ObjectStatusOfAccount | ObjectStatusOfPlugin | ObjectStatusEmpty;
+
+/** The state of an object that has only its document, such as a role. */
+export interface ObjectStatusEmpty {
+}
+
+/** The state of an account. */
+export interface ObjectStatusOfAccount {
+  /** whether the other system takes its calls */
+  connection: 'FAILING' | 'WORKING' | 'UNTRIED';
+  /** of the first user that fails */
+  error: string | null;
+  /** of all users, over the last ten seconds */
+  callsPerSecond: number;
+  /** the used share of its rate; null if it has no rate */
+  rateUsedPercent: number | null;
+  /** its connectors, and its jobs that workers report */
+  users: AccountStatusUser[];
+  /** the objects that Hadron keeps for it, and deletes with it */
+  owned: string[];
+}
+
+/** The state of a connector. */
+export interface ObjectStatusOfConnector {
+  /** the namespace of the connector */
+  namespace: string;
+  /** its name in the namespace */
+  name: string;
+  /** whether it works */
+  state: ConnectorState;
+  /** the live workers that can run it */
+  workers: string[];
+  /** the records that it has read or written; for a stage, the finished tasks */
+  records: number;
+  /** the records or tasks that wait */
+  lag: number;
+  /** the records or tasks that wait for an operator */
+  parked: number;
+  /** null = unknown */
+  lastProgress: string | null;
+  /** how long rate limits have held it back, since its workers started */
+  throttledMs: number;
+  /** the worst present failure */
+  error: string | null;
+  /** why the lag of a source is not measured */
+  lagError?: string;
+  /** the wait of the oldest unread record, if the source tells it */
+  lagMs?: number;
+  /** the running tasks, and the first waiting and parked ones; the worst first */
+  tasks: ConnectorTask[];
+  /** the cause of waiting, with advice */
+  waitsFor: string | null;
+  /** records that left a sink's input before they were sent */
+  skipped: number;
+  /** the last text that its code has reported */
+  note: string | null;
+  /** those of its code, summed over the workers */
+  counters: Record<string, number>;
+  /** the type of a source */
+  source: string | null;
+  /** the type of a sink */
+  sink: string | null;
+  /** pipeline/stage, if it handles a stage */
+  stage: string | null;
+  /** the stream that a sink reads */
+  input: string | null;
+  /** the stream that it writes */
+  output: string | null;
+  /** the Account that it uses */
+  account: string | null;
+  /** the tasks or records that run again; only after retry, skip and discard */
+  retried?: number;
+  /** the tasks or records that this order has dropped */
+  discarded?: number;
+  /** starts a matching worker; only if waitsFor advises it */
+  command?: string;
+  /** the first record that stops the source until it is skipped */
+  badRecord?: StoredTextsBadRecord;
+  /** the objects that Hadron keeps for it, and deletes with it */
+  owned: string[];
+}
+
+/** The state of a group. */
+export interface ObjectStatusOfGroup {
+  /** the namespace of the group */
+  namespace: string;
+  /** the name; `kafka:ID` for a group of Kafka's clients */
+  name: string;
+  /** the stream that it reads; for a group of Kafka's clients all streams, joined by commas */
+  stream: string;
+  /** the unique id of the group; 0 for a group of Kafka's clients */
+  id: number;
+  /** whether deliveries are paused in all partitions that have answered */
+  paused: boolean;
+  /** whether the group follows its original at the source of a mirror, and so has no members */
+  mirror: boolean;
+  /** the stream for dead letters; empty = none */
+  deadLetter: string;
+  /** the number of connected consumers */
+  members: number | null;
+  /** messages that were delivered at least once, and are not finished */
+  outstanding: number | null;
+  /** messages that a member holds now */
+  inFlight: number | null;
+  /** messages that wait for their redelivery */
+  waiting: number | null;
+  /** messages that were given up, and are not in the dead-letter stream yet */
+  deadLettering: number | null;
+  /** unfinished messages that an open transaction has published */
+  undecided: number | null;
+  /** messages whose ack is part of an open transaction */
+  locked: number | null;
+  /** messages that are not due yet; they count neither as outstanding nor as lag */
+  delayed: number | null;
+  /** messages that wait for an earlier one of their key */
+  behindKey: number | null;
+  /** unfinished messages, delivered or not */
+  lag: number | null;
+  /** the age of the oldest unfinished message */
+  lagMs: number | null;
+  /** whether all partitions have answered. Otherwise the figures are lower bounds, or null if none has */
+  complete: boolean;
+  /** the partitions that the figures lack */
+  unanswered: GroupPartitionUnanswered[];
+  /** the partitions that have answered */
+  partitions: GroupPartition[];
+  /** only for a group of Kafka's clients */
+  kafka?: KafkaMembership;
+}
+
+/** The state of a job. */
+export interface ObjectStatusOfJob {
+  /** higher for younger jobs */
+  id: number;
+  /** the namespace of the job */
+  namespace: string;
+  /** its name in the namespace */
+  name: string;
+  /** it has ended if it is DONE, ERROR or CANCELLED */
+  state: 'NOT_STARTED' | 'IN_PROGRESS' | 'HALTED' | 'DONE' | 'ERROR' | 'CANCELLED';
+  /** the share of the unfinished tasks that have a worker */
+  assignment: 'NONE' | 'PARTIAL' | 'FULL';
+  /** the numbers of its tasks */
+  tasks: JobRowTasks;
+  /** why it has failed, or the last failure of a task that is tried again */
+  error: string | null;
+  /** why nothing runs, with advice */
+  waitsFor: string | null;
+  /** the text that its code has reported */
+  note: string | null;
+  /** the name of its code */
+  run: string | null;
+  /** the type of its input */
+  source: string | null;
+  /** older jobs with this lock run first */
+  lock: string | null;
+  /** the workers that run its tasks now */
+  workers: string[];
+  /** when it was submitted */
+  createdAt: string;
+  /** null until it has ended */
+  endedAt: string | null;
+  /** the size of its result; null unless it is DONE */
+  resultBytes: number | null;
+  /** starts a matching worker; only if waitsFor advises it */
+  command?: string;
+  /** the objects that Hadron keeps for it, and deletes with it */
+  owned: string[];
+}
+
+/** The state of a pipeline. */
+export interface ObjectStatusOfPipeline {
+  /** the namespace of the pipeline */
+  namespace: string;
+  /** its name in the namespace */
+  name: string;
+  /** the stream that it reads, as namespace/name */
+  input: string;
+  /** the newest revision of its document */
+  revision: number;
+  /** whether any partition is paused */
+  paused: boolean;
+  /** records of the input that it has not read yet */
+  lag: number;
+  /** instances that have not ended */
+  open: number;
+  /** open instances whose stages are under way */
+  running: number;
+  /** open instances with a parked stage; their other stages may run */
+  parked: number;
+  /** instances since the pipeline was created */
+  started: number;
+  /** instances that have ended as DONE */
+  done: number;
+  /** instances that have ended as CANCELLED */
+  cancelled: number;
+  /** instances that have ended as DEAD_LETTERED */
+  deadLettered: number;
+  /** offsets that retention deleted before the pipeline had read them */
+  lost: number;
+  /** events that matched no trigger */
+  unmatched: number;
+  /** committed outputs that are not in their streams yet */
+  unplaced: number;
+  /** open instances that only wait for an event or a time */
+  waiting: number;
+  /** instances that have ended after an onFailure stage took over */
+  compensated: number;
+  /** events that started no instance, because they were taken for duplicates */
+  duplicates: number;
+  /** events of an awaited type that no instance took */
+  unclaimed: number;
+  /** the figures of each stage */
+  stages: StageFigures[];
+  /** why outputs cannot be written, or events cannot be read */
+  problems: string[];
+  /** the partitions that are in no sum */
+  unanswered: PipelineStatusUnanswered[];
+}
+
+/** The state of a plugin. */
+export interface ObjectStatusOfPlugin {
+  /** the objects that Hadron keeps for it, and deletes with it */
+  owned: string[];
+}
+
+/** The parked instances of a pipeline, counted by their reasons. */
+export interface ParkedReasons {
+  /** the instances that were counted */
+  parked: number;
+  /** false if the count stopped early, after five seconds or 1,000 reasons */
+  complete: boolean;
+  /** the most frequent first. An instance counts once for each of its parked stages */
+  reasons: ParkedReasonsCount[];
+}
+
+/** The instances that are parked at one stage for one reason. */
+export interface ParkedReasonsCount {
+  /** the parked stage */
+  stage: string;
+  /** of the last failure; empty if it is hidden from the caller */
+  reason: string;
+  /** the number of instances */
+  count: number;
+  /** the ids of up to five of them */
+  instances: string[];
+}
+
 /** A task or a record that waits for an operator. */
 export interface ParkedTask {
   /** such as a file, or stream/partition/offset of a record */
@@ -969,6 +1875,87 @@ export interface PipelinePause {
   pipeline: string;
   /** whether it is paused now */
   paused: boolean;
+}
+
+/** The spec of the kind Pipeline. */
+export interface PipelineSpec {
+  /** The stream whose events start instances. A change replaces the pipeline. */
+  input: string;
+  /** Runs nothing, and follows the pipeline of this name at the source. */
+  mirror?: boolean;
+  /** The types that start instances; * is one word, > the rest. By default every record. */
+  triggers?: string[];
+  /** With key, an event whose key has an open instance starts none. */
+  unique?: 'key' | 'none';
+  /** With unique: how long a repeated trigger is ignored. By default 24h. */
+  dedupe?: string;
+  /** The types that cancel the instances of their key, with compensation. */
+  cancelOn?: string[];
+  /** How long an awaited event is kept if it comes before its trigger. */
+  earlyEvents?: string;
+  /** The most running instances of each partition. */
+  maxParallel?: number;
+  /** Whether the instances of a key run one after another. */
+  ordering?: 'none' | 'key';
+  /** Where a new pipeline begins: first, latest, an offset or a time. */
+  start?: string;
+  /** The ended instances that each partition keeps. */
+  history?: number;
+  /** The stream for instances that are given up. Without it they are parked. */
+  deadLetter?: string;
+  /** The steps of each instance. */
+  stages: ({
+    /** The name by which workers and other stages know the stage. */
+    name: string;
+    /** Stages that must be done or skipped first. */
+    after?: string[];
+    /** Outputs that the stage gets, as STAGE.OUTPUT. An absent one skips it. */
+    dependencies?: string[];
+    /** Outputs that the stage gets if they exist, as STAGE.OUTPUT. */
+    uses?: string[];
+    /** The stage runs only if one of these stages is given up. */
+    onFailure?: string[];
+    /** A list, as STAGE.OUTPUT. The stage runs once for each record. */
+    each?: string;
+    /** Waits for an event or a time, without a worker. */
+    await?: {
+      /** Waits for such an event of the input with the instance's key. */
+      types?: string[];
+      /** Ends the wait. Without types the stage sleeps this long. */
+      timeout?: string;
+      /** Whether the timeout gives the wait up, or ends it with an output. */
+      onTimeout?: 'continue' | 'fail';
+    };
+    /** The results of the stage. */
+    outputs?: {
+      /** The name by which the handler and later stages know the output. */
+      name: string;
+      /** The namespace of the stream. By default the pipeline's. */
+      namespace?: string;
+      /** Where the output is published. Without it only later stages get it. */
+      stream?: string;
+      /** The handler may leave the output out. */
+      optional?: boolean;
+      /** The output is a list of records. */
+      many?: boolean;
+    }[];
+    /** The time limit of an attempt: 100ms to 7d. */
+    timeout?: string;
+    /** What follows a failed attempt. */
+    retry?: {
+      /** Attempts before the stage is given up. */
+      maxAttempts?: number;
+      /** The delay after a failed attempt. It doubles each time. */
+      backoff?: {
+        /** The first delay. */
+        from?: string;
+        /** The longest delay. At most 7d. */
+        to?: string;
+      };
+      /** What happens if the last attempt ends without a known outcome. */
+      onUnknown?: 'fail' | 'park';
+    };
+  })[];
 }
 
 /** The figures of a pipeline, summed over the partitions that have answered. */
@@ -1060,6 +2047,18 @@ export interface PluginRowVersion {
   pushed: string;
   /** the connectors and jobs that name this version, as Kind/name */
   pinnedBy: string[];
+}
+
+/** The spec of the kind Plugin. */
+export interface PluginSpec {
+  /** The version. Written by a push. */
+  sha256?: string | number;
+  /** The bytes. Written by a push. */
+  size?: string | number;
+  /** The types that it offers. Written by a push. */
+  types?: string | number;
+  /** Written by a running restore. */
+  restore?: string | number;
 }
 
 /** A mistake in a document. */
@@ -1299,6 +2298,17 @@ export interface ReceivedTask {
 /** The value of each header, or the values of a repeated one. */
 export type RecordHeaders = Record<string, HeaderValue | HeaderValue[]>;
 
+/** What one pipeline has made of a record. */
+export type RecordInstance = InstanceRow | RecordInstanceNone;
+
+/** The record is not read yet, has started no instance, or its instance is no longer kept. */
+export interface RecordInstanceNone {
+  /** as namespace/name */
+  pipeline: string;
+  /** always NONE */
+  state: 'NONE';
+}
+
 /** A text, or Base64 if keyEncoding says so. */
 export type RecordKey = string | null;
 
@@ -1488,6 +2498,55 @@ export interface RevocationResult {
 /** A pattern of namespaces, and for each right of a role's rule the patterns of its objects. */
 export interface RightsRule {
   namespace: string;
+  [name: string]: unknown;
+}
+
+/** The spec of the kind Role. */
+export interface RoleSpec {
+  /** The rules. A pattern is a name, or a prefix followed by *. */
+  allow?: {
+    /** A name, or a prefix with *. Required unless the rule has only topics. */
+    namespace?: string;
+    /** Streams to write to. */
+    publish?: string[];
+    /** Streams to read. */
+    consume?: string[];
+    /** Consumer groups to create and join, with consume on their stream. */
+    groups?: string[];
+    /** Stages to work on, as PIPELINE/STAGE. */
+    stages?: string[];
+    /** Topics to send and listen to, also in queues and as a responder. */
+    topics?: string[];
+    /** Topics to send to. */
+    topicsSend?: string[];
+    /** Topics to listen to, without a queue. */
+    topicsListen?: string[];
+    /** Objects whose specs and figures are shown. */
+    view?: string[];
+    /** Streams, groups, pipelines and schedules to apply, delete and operate. */
+    manage?: string[];
+    /** Connectors to apply, delete and operate. */
+    connectors?: string[];
+    /** Jobs to submit, cancel and delete, with their results. */
+    jobs?: string[];
+    /** Accounts to apply, delete and use. */
+    accounts?: string[];
+    /** Plugins to push and delete. They run as the worker, with its secrets. */
+    plugins?: string[];
+    /** Allows being a worker of the namespace. */
+    work?: boolean;
+  }[];
+  /** The right on the whole cluster. Each includes the ones before it. */
+  cluster?: 'none' | 'view' | 'operate' | 'admin';
+  /** Limits for each caller on each node. */
+  quota?: {
+    /** Written bytes a second: 1KB to 1TiB. */
+    publish?: string;
+    /** Read bytes a second: 1KB to 1TiB. */
+    consume?: string;
+    /** Open connections. */
+    connections?: number;
+  };
 }
 
 /** One record, or a list of them; null = it could not be read. */
@@ -1529,6 +2588,74 @@ export interface RunResult {
   cancelling?: boolean;
   /** by stage.output: a record, or a list of records. A record that cannot be shown is null */
   outputs?: Record<string, RunOutput | null>;
+}
+
+/** A schedule after an order to pause or to resume it. */
+export interface ScheduleChange {
+  /** such as `Stream`; it decides the form of spec and status */
+  kind: string;
+  /** empty for a kind outside namespaces */
+  namespace: string;
+  /** unique for its kind and namespace */
+  name: string;
+  /** differs from that of an earlier object with this name; 0 for a built-in role */
+  id: number;
+  /** grows with each change of the object */
+  revision: number;
+  /** the branch that manages the object; empty = none */
+  branch: string;
+  /** the revision of that branch */
+  branchRevision: number;
+  /** the labels of its document */
+  labels: Record<string, string>;
+  /** the spec of its document */
+  spec: Spec;
+  /** its state after the order */
+  status: ZonedScheduleStatus;
+  /** false if it was in that state already */
+  changed: boolean;
+}
+
+/** The spec of the kind Schedule. */
+export interface ScheduleSpec {
+  /** The times, as in crontab: minute, hour, day, month and weekday. */
+  cron: string;
+  /** The time zone of the times, or an offset. */
+  zone?: string;
+  /** The stream that gets the events. A change replaces the schedule. */
+  stream: string;
+  /** The type of the events. */
+  type?: string;
+  /** Appends nothing until the stream is promoted. */
+  mirror?: boolean;
+}
+
+/** The state of a schedule. */
+export interface ScheduleStatus {
+  /** a following schedule is a copy in a mirror; an overdue one cannot append its event; one that is ahead waits for the clock to reach its last event or change */
+  state: 'waiting' | 'paused' | 'following' | 'overdue' | 'ahead' | 'unknown';
+  /** whether it is paused, also if the state is unknown */
+  paused: boolean;
+  /** why it is overdue, ahead or unknown; otherwise empty */
+  problem: string;
+  /** up to five next times */
+  next: string[];
+  /** the partition of its events; null if it has just been deleted */
+  partition: number | null;
+  /** the node that leads this partition; null if it has just been deleted */
+  leader: string | null;
+  /** the due time of its last event; null = none, or unknown */
+  last: string | null;
+  /** the offset of its last event; null = none, or unknown */
+  lastOffset: number | null;
+  /** the oldest due time without an event; null = not overdue */
+  overdueSince: string | null;
+  /** the start of its pause; null = not paused */
+  pausedSince: string | null;
+  /** the due times that passed without an event before its latest events, of the last seven days; null if it has just been deleted */
+  skipped: number | null;
+  /** the first of these times; null = none */
+  skippedFrom: string | null;
 }
 
 /** The cluster's progress from open to secured. */
@@ -1605,6 +2732,32 @@ export interface SecurityReportWarning {
   text: string;
   /** the remedy */
   advice: string;
+}
+
+/** The lag that a seek would leave. */
+export interface SeekPreview {
+  /** the unfinished messages now */
+  lag: number;
+  /** the unfinished messages after the seek */
+  newLag: number;
+  /** the effect in each partition */
+  partitions: SeekPreviewMove[];
+}
+
+/** The effect of a seek in one partition. */
+export interface SeekPreviewMove {
+  /** the partition, from 0 */
+  partition: number;
+  /** the group's position now; -1 if Kafka's clients have committed none */
+  head: number;
+  /** its position after the seek */
+  offset: number;
+  /** the unfinished messages now */
+  lag: number;
+  /** the unfinished messages after the seek */
+  newLag: number;
+  /** the partition's stream with its namespace; only for a group of Kafka's clients */
+  stream?: string;
 }
 
 /** The rights of several roles, in the form of one role's spec. */
@@ -1733,8 +2886,8 @@ export interface SettleResult {
   advice?: string;
 }
 
-/** The spec of a document. */
-export type Spec = Record<string, unknown>;
+/** The spec of a document. Its kind decides the form. */
+export type Spec = NamespaceSpec | StreamSpec | GroupSpec | PipelineSpec | RoleSpec | IssuerSpec | ConnectorSpec | JobSpec | AccountSpec | PluginSpec | LinkSpec | ScheduleSpec;
 
 /** The figures of one stage, over all instances. */
 export interface StageFigures {
@@ -1762,6 +2915,103 @@ export interface StageFigures {
   skipped: number;
   /** the names of its workers */
   workers: string[];
+}
+
+/** A record that stops its source until it is skipped. */
+export interface StoredTextsBadRecord {
+  /** the place of the record, and why it is refused */
+  fault: string;
+  /** names the record in a skip */
+  mark: string;
+}
+
+/** The spec of the kind Stream. */
+export interface StreamSpec {
+  /** An OutTable stream stores each id once. A change replaces the stream. */
+  type?: 'Standard' | 'OutTable';
+  /** Can only grow. By default unchanged, and usually 1 for a new stream. */
+  partitions?: number;
+  /** Copies of each partition. By default unchanged, or usually up to 3. */
+  replicas?: number;
+  /** Which records are kept. By default all. */
+  retention?: {
+    /** Records older than this may be dropped. At least 1s. */
+    time?: string;
+    /** The bytes that each partition keeps. At least 1MiB. */
+    size?: string;
+    /** Keeps only the newest record of each key. Cannot be turned off. */
+    compact?: boolean;
+    /** How long a replaced record stays after its arrival. */
+    compactAfter?: string;
+    /** How long a tombstone stays after all replicas have applied it. */
+    tombstoneTime?: string;
+    /** The longest wait of a record for compaction. By default tombstoneTime. */
+    compactWithin?: string;
+  };
+  /** The limit for key, value and headers together. At most 100MiB. */
+  maxRecordSize?: string;
+  /** How an OutTable stream remembers ids. */
+  dedupe?: {
+    /** The form of the ids. A change replaces the stream. */
+    ids?: 'integer' | 'text';
+    /** How long an id is remembered. */
+    horizon?: string;
+    /** The most ids that are remembered. Consecutive integers count once. */
+    maxIds?: number;
+  };
+  /** Makes the stream a read-only copy, until it is promoted. */
+  mirror?: {
+    /** The link to the source cluster. */
+    link?: string;
+    /** NAMESPACE/NAME or NAME at the source. By default the same name. */
+    stream?: string;
+    /** Also copies the offsets of Kafka's groups. */
+    kafkaGroups?: boolean;
+    /** Written by a running restore, in place of link. */
+    restore?: string;
+  };
+}
+
+/** The state of a stream. */
+export interface StreamStatus {
+  /** all partitions, by index */
+  partitions: StreamStatusPartition[];
+  /** only for an OutTable stream */
+  ids?: StreamStatusIds;
+}
+
+/** The ids that an OutTable stream remembers. */
+export interface StreamStatusIds {
+  /** the number of ids, or of runs of consecutive integers */
+  entries: number;
+  /** the size of the index in memory */
+  bytes: number;
+  /** unknown integer ids below it are refused, and so are unknown text ids with a timestamp before it; 0 = nothing is forgotten */
+  floor: number;
+}
+
+/** The state of a partition. */
+export interface StreamStatusPartition {
+  /** its index, from 0 */
+  partition: number;
+  /** the node that leads it; empty = none */
+  leader: string;
+  /** the term of the leader */
+  term: number;
+  /** whether the leader accepts reads and writes */
+  serving: boolean;
+  /** the first offset that is still available */
+  lowMark: number;
+  /** the offset after the last committed record */
+  committedEnd: number;
+  /** the size of one copy, before compression by the storage */
+  sizeBytes: number;
+  /** whether it rests until its next use */
+  dormant: boolean;
+  /** below this offset each key has at most one record; only with key compaction */
+  compactedTo?: number;
+  /** below this offset tombstones are removed; only with key compaction */
+  tombstonesRemovedTo?: number;
 }
 
 /** One record, or a list of them. */
@@ -1851,6 +3101,18 @@ export interface TransactionRow {
   participants: string[];
 }
 
+/** The event that a schedule has appended on request. */
+export interface TriggeredEvent {
+  /** the id of the event */
+  id: string;
+  /** its stream */
+  stream: string;
+  /** its partition */
+  partition: number;
+  /** its offset */
+  offset: number;
+}
+
 /** A change of the cluster's feature level. */
 export interface UpgradeResult {
   /** the level before the change */
@@ -1923,3 +3185,33 @@ export interface WorkerRowWork {
 
 /** The state of a worker. LOW_MEMORY takes no work; DEAD has stopped, or been silent for ten seconds. */
 export type WorkerState = 'ALIVE' | 'LOW_MEMORY' | 'DEAD';
+
+/** The state of a schedule, with its next times in its own zone. */
+export interface ZonedScheduleStatus {
+  /** a following schedule is a copy in a mirror; an overdue one cannot append its event; one that is ahead waits for the clock to reach its last event or change */
+  state: 'waiting' | 'paused' | 'following' | 'overdue' | 'ahead' | 'unknown';
+  /** whether it is paused, also if the state is unknown */
+  paused: boolean;
+  /** why it is overdue, ahead or unknown; otherwise empty */
+  problem: string;
+  /** up to five next times */
+  next: string[];
+  /** the partition of its events; null if it has just been deleted */
+  partition: number | null;
+  /** the node that leads this partition; null if it has just been deleted */
+  leader: string | null;
+  /** the due time of its last event; null = none, or unknown */
+  last: string | null;
+  /** the offset of its last event; null = none, or unknown */
+  lastOffset: number | null;
+  /** the oldest due time without an event; null = not overdue */
+  overdueSince: string | null;
+  /** the start of its pause; null = not paused */
+  pausedSince: string | null;
+  /** the due times that passed without an event before its latest events, of the last seven days; null if it has just been deleted */
+  skipped: number | null;
+  /** the first of these times; null = none */
+  skippedFrom: string | null;
+  /** the times of `next` in ISO 8601, with the offset of the schedule's zone */
+  nextLocal: string[];
+}

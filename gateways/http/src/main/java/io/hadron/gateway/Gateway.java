@@ -54,7 +54,7 @@ public final class Gateway implements HttpGateway {
         routes.addAll(new SessionRoutes(host, callers).routes());
 
         Router.Pages pages = new ConsoleFiles();
-        routes.add(OpenApi.route(routes, host.config().admin().url()));
+        routes.addAll(OpenApi.routes(routes, host.config().admin().url()));
         router = new Router(routes, pages, host.config(), budget, callers::authenticate);
     }
 

@@ -3,6 +3,7 @@ package io.hadron.gateway.openapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.ddl.DocumentSchema;
 import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.JsonType;
 import io.hadron.gateway.route.Param;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +31,20 @@ public final class OpenApi {
 
     private OpenApi() {}
 
-    /** Returns the route of the document. The table may grow until the first request. */
-    public static Route route(List<Route> table, String publicUrl) {
-        return Route.get("/openapi.json", "Get this document.")
+    /**
+     * Returns the routes of the API's own descriptions. The table may grow until the first request.
+     */
+    public static List<Route> routes(List<Route> table, String publicUrl) {
+        return List.of(
+                constant("/openapi.json", "Get this document.", () -> document(table, publicUrl)),
+                constant(
+                        "/documents.schema.json",
+                        "Get the JSON Schema of documents, for editors.",
+                        DocumentSchema::forEditors));
+    }
+
+    private static Route constant(String path, String summary, Supplier<Object> json) {
+        return Route.get(path, summary)
                 .anonymous()
                 .answers(
                         JsonNode.class,
@@ -42,7 +55,7 @@ public final class OpenApi {
                             public synchronized HttpAnswer<JsonNode> answer(Request request) {
                                 if (bytes == null) {
                                     bytes =
-                                            Json.compact(document(table, publicUrl))
+                                            Json.compact(json.get())
                                                     .getBytes(StandardCharsets.UTF_8);
                                 }
                                 return HttpAnswer.shared(JSON, bytes);

@@ -10,7 +10,7 @@ import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.pipeline.TaskTicket;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
-import io.hadron.operations.RenderedYaml;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.pipeline.TaskLines;
 import io.hadron.operations.topic.TopicRow;
@@ -57,9 +57,7 @@ record Source<T, R>(
     private static String streamOf(HadronClient client, ObjectRef group) {
         return group.namespace()
                 + "/"
-                + RenderedYaml.read(client.admin().describe(group).object().yaml())
-                        .at("/spec/stream")
-                        .asText();
+                + DocumentViews.of(client.admin().describe(group).object()).input();
     }
 
     static Source<StageTask, Received.Task> stage(

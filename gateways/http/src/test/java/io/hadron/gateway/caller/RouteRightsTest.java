@@ -29,7 +29,11 @@ class RouteRightsTest {
         }
         assertThat(open)
                 .containsOnly(
-                        "/openapi.json", "/session", "/session/oidc/{name}", "/session/callback");
+                        "/openapi.json",
+                        "/documents.schema.json",
+                        "/session",
+                        "/session/oidc/{name}",
+                        "/session/callback");
     }
 
     @Test

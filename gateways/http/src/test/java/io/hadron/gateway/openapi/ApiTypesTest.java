@@ -3,6 +3,8 @@ package io.hadron.gateway.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.ddl.DocumentSchema;
 import io.hadron.gateway.DeclaredRoutes;
 import io.hadron.gateway.route.FailureBody;
 import io.hadron.gateway.route.JsonType;
@@ -39,14 +41,15 @@ class ApiTypesTest {
                 .filter(type -> !JsonNode.class.isAssignableFrom(type))
                 .forEach(records::add);
         GENERATED.putAll(records.schemas);
-        for (String name : List.of("Spec", "JobSpec")) {
-            addNew(
-                    GENERATED,
-                    name,
-                    Json.object()
-                            .put("description", "The spec of a document.")
-                            .put("type", "object"));
-        }
+        ObjectNode anySpec =
+                Json.object()
+                        .put("description", "The spec of a document. Its kind decides the form.");
+        addNew(GENERATED, "Spec", anySpec);
+        DocumentSchema.writtenSpecs()
+                .forEach((name, schema) -> {
+                    addNew(GENERATED, name, Json.tree(schema));
+                    anySpec.withArrayProperty("anyOf").add(RecordSchemas.reference(name));
+                });
         ALL.putAll(GENERATED);
         OpenApi.resource("frame.json")
                 .at("/components/schemas")

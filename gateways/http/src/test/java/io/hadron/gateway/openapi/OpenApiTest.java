@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.Reply;
 import io.hadron.gateway.TestNode;
+import io.hadron.operations.Json;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.SwaggerParseResult;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,13 +38,24 @@ class OpenApiTest {
     }
 
     @Test
+    void anEditorGetsTheSchemaOfDocumentsWithoutAToken() {
+        assertThat(
+                        Json.texts(
+                                stranger.get("/documents.schema.json")
+                                        .ok()
+                                        .at("/properties/kind/enum")))
+                .contains("Stream", "Job");
+    }
+
+    @Test
     void everyRouteRefusesStrangersAndOtherSites() {
         Http foreign = stranger.with("Sec-Fetch-Site", "cross-site");
         for (var path : document.ok().path("paths").properties()) {
             String address = path.getKey().replaceAll("[{}]", "");
             for (var operation : path.getValue().properties()) {
                 String method = operation.getKey().toUpperCase(Locale.ROOT);
-                if (!address.startsWith("/session") && !address.equals("/openapi.json")) {
+                if (!address.startsWith("/session")
+                        && !List.of("/openapi.json", "/documents.schema.json").contains(address)) {
                     stranger.send(method, address, new byte[0]).error(401);
                 }
                 if (!address.equals("/session/callback")) {

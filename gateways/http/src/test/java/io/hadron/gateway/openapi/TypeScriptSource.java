@@ -55,6 +55,9 @@ final class TypeScriptSource extends TypeSource {
                                 .append(requires(schema, name) ? ": " : "?: ")
                                 .append(type(field))
                                 .append(";\n"));
+        if (schema.has("additionalProperties")) {
+            fields.append("[name: string]: unknown;\n");
+        }
         return "{\n" + fields.toString().indent(2) + "}";
     }
 

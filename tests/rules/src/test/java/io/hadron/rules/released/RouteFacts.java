@@ -32,6 +32,8 @@ final class RouteFacts {
             }
         }
         routes.addFields("route/failure ", document.at("/components/schemas/Error"));
+        document.at("/components/schemas")
+                .forEachEntry((name, _) -> routes.facts.add("route/schema " + name));
         return routes.facts;
     }
 

@@ -187,6 +187,7 @@ class CommandRoutesTest {
                 .filteredOn(route -> !tour.visited.contains(route))
                 .containsExactlyInAnyOrder(
                         "GET /openapi.json",
+                        "GET /documents.schema.json",
                         "GET /topics/{topic}",
                         "GET /session/oidc/{name}",
                         "GET /session/callback");
