@@ -17,10 +17,10 @@ import {
 import { ReasonText } from './reasons.js';
 
 /**
+ * @import { DeadLetterRow } from 'hadron-api'
  * @import { Children } from '../../kit/html.js'
- * @import { Letter } from './reading.js'
  * @import { Message } from '../messages/message.js'
- * @typedef {Letter & {keptBecause?: string}} Row
+ * @typedef {DeadLetterRow & {keptBecause?: string}} Row
  */
 
 // The names of a selection travel in the address of its request.

@@ -20,6 +20,7 @@ import { chooseReason, Reasons, useChosenReason } from './reasons.js';
 import { RedriveDialog, redriveNeeds } from './redrive.js';
 
 /**
+ * @import { DeadLetterQueue } from 'hadron-api'
  * @import { Owner } from './owner.js'
  * @import { Choice, Result } from './redrive.js'
  */
@@ -34,6 +35,7 @@ const STATES = [
 /** @param {{namespace: string, name: string}} props */
 export default function LettersPage({ namespace, name }) {
   const [pipeline] = useParam('pipeline');
+  /** @type {import('../../kit/poll.js').Loaded<DeadLetterQueue[]>} */
   const owners = usePoll('/dlq', { namespace });
   /** @type {Owner[]} */
   const all = owners.data?.map(ownerOf) ?? [];

@@ -1,14 +1,15 @@
 import { path } from '../../kit/api.js';
 import { fullName } from '../../kit/lists.js';
 
+/** @import { DeadLetterQueue } from 'hadron-api' */
+
 /**
  * A group or a pipeline with a dead-letter stream.
- * @typedef {{namespace: string, name: string, pipeline: boolean, stream: string, records: number,
- *   toRedrive: number}} Owner
+ * @typedef {Omit<DeadLetterQueue, 'pipeline'> & {name: string, pipeline: boolean}} Owner
  */
 
 /**
- * @param {Omit<Owner, 'name' | 'pipeline'> & {group: string, pipeline?: string}} row a row of `GET /dlq`
+ * @param {DeadLetterQueue} row
  * @returns {Owner}
  */
 export function ownerOf(row) {

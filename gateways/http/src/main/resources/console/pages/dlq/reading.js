@@ -5,11 +5,9 @@ import { PREVIEW_BYTES } from '../messages/message.js';
 import { lettersRoute } from './owner.js';
 
 /**
+ * @import { DeadLetterRow, LetterReasons, LetterReasonsCount } from 'hadron-api'
  * @import { Owner } from './owner.js'
- * @typedef {{reason: string, letters: number, waiting: number, lastMs: number}} Reason
- * @typedef {import('../messages/message.js').Message & {letter: string, state: string, reason: string,
- *   cause: string, attempts: number, stage?: string,
- *   origin: {stream: string, partition: number, offset: number}}} Letter
+ * @typedef {Omit<LetterReasonsCount, 'cause' | 'firstMs'>} Reason
  */
 
 // After a scan, the node rests for this many times its duration.
@@ -53,7 +51,7 @@ export function useReasons(owner, changes) {
     do {
       const query = { pipeline: owner.pipeline, cursor };
       const response = await request('GET', `${lettersRoute(owner)}/reasons`, { query, signal });
-      for (const part of /** @type {Reason[]} */ ((await response.json()).reasons)) {
+      for (const part of /** @type {LetterReasons} */ (await response.json()).reasons) {
         const { letters = 0, waiting = 0, lastMs = 0 } = sums.get(part.reason) ?? {};
         sums.set(part.reason, {
           reason: part.reason,
@@ -77,7 +75,7 @@ export function useReasons(owner, changes) {
  */
 export function useLetters(owner, changes, filter, wanted) {
   return useScan(owner, `${changes} ${wanted}`, [JSON.stringify(filter)], async (signal) => {
-    /** @type {Letter[]} */
+    /** @type {DeadLetterRow[]} */
     const rows = [];
     let cursor = '';
     do {

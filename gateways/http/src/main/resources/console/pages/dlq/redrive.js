@@ -14,11 +14,10 @@ import { lettersRoute, ownerWord } from './owner.js';
 import { ReasonText } from './reasons.js';
 
 /**
+ * @import { DeadLetterRow, RedriveResult } from 'hadron-api'
  * @import { Owner } from './owner.js'
- * @import { Letter } from './reading.js'
  * @typedef {{letter?: string[], reason?: string[]}} Choice without letters and a reason, all are sent
- * @typedef {{redriven: number, kept: number, sentLetters: string[],
- *   keptLetters: {letter: string, reason: string}[]}} Result
+ * @typedef {Pick<RedriveResult, 'redriven' | 'kept' | 'sentLetters' | 'keptLetters'>} Result
  */
 
 const MOST_NAMED = 20;
@@ -38,7 +37,7 @@ export function redriveNeeds(owner, target) {
 
 /**
  * @param {{owner: Owner, source: string, choice: Choice, waiting?: number, onPart: (part: Result) => void,
- *   rows?: Letter[], onClose: () => void}} props
+ *   rows?: DeadLetterRow[], onClose: () => void}} props
  */
 export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPart, onClose }) {
   const { letter = [], reason = [] } = choice;
@@ -53,6 +52,7 @@ export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPar
     const total = { redriven: 0, kept: 0, sentLetters: [], keptLetters: [] };
     // A request is never aborted: its answer names the letters that it has sent.
     for (let cursor = ''; ; signal.throwIfAborted()) {
+      /** @type {RedriveResult} */
       const part = await send('POST', route, { query: { ...query, cursor } });
       total.redriven += part.redriven;
       total.kept += part.kept;
@@ -60,7 +60,7 @@ export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPar
       total.keptLetters.push(...part.keptLetters);
       onPart(part);
       if (!part.more) return total;
-      cursor = part.cursor;
+      cursor = part.cursor ?? '';
       progress(`${summary(total)} so far`);
     }
   }
@@ -94,7 +94,7 @@ export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPar
     <//>`;
 }
 
-/** @param {{letters: Letter[]}} props */
+/** @param {{letters: DeadLetterRow[]}} props */
 function Keys({ letters }) {
   const keys = letters.slice(0, MOST_NAMED).map(({ key, keyEncoding }, index) => html`
     ${index > 0 && ', '}<${InlineValue} value=${key} encoding=${keyEncoding} max=${60} />`);

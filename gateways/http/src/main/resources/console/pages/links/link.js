@@ -23,23 +23,24 @@ import { Problems } from './problems.js';
 import { PromoteDialog } from './promote-dialog.js';
 
 /**
+ * @import { MirrorPartition } from 'hadron-api'
  * @import { Loaded } from '../../kit/poll.js'
  * @import { Column } from '../../kit/table.js'
- * @import { Link, Row } from './mirrors.js'
- * @typedef {Row & {partitions: number}} Mirror
+ * @import { Link } from './mirrors.js'
+ * @typedef {MirrorPartition & {partitions: number}} Mirror
  * @typedef {{chosen: string[], onChoose: (streams: string[]) => void}} Choice
  */
 
-const hrefOf = (/** @type {Row} */ row) => objectHref('Stream', row.stream);
+const hrefOf = (/** @type {MirrorPartition} */ row) => objectHref('Stream', row.stream);
 
-/** @type {Column<Row>} */
+/** @type {Column<MirrorPartition>} */
 const NAME_COLUMN = {
   title: 'Mirror',
   sort: (row) => row.stream,
   cell: (row) => html`<a class="list-name" href=${hrefOf(row)} tabindex="-1">${row.stream}</a>`,
 };
 
-/** @type {Column<Row>[]} */
+/** @type {Column<MirrorPartition>[]} */
 const PARTITION_COLUMNS = [
   NAME_COLUMN,
   { title: 'Partition', width: 84, sort: (row) => row.partition, cell: (row) => row.partition },
@@ -54,7 +55,7 @@ const PARTITION_COLUMNS = [
 export default function LinkPage({ link }) {
   /** @type {Loaded<Link>} */
   const described = usePoll(path`/objects/Link/${link}`);
-  /** @type {Loaded<Row[]>} */
+  /** @type {Loaded<MirrorPartition[]>} */
   const status = useList(path`/links/${link}/status`, {});
   const [mirroring, setMirroring] = useState(false);
   const [promoting, setPromoting] = useState(/** @type {string[] | null} */ (null));
@@ -97,7 +98,7 @@ function summary({ spec: { url, credentials, rate } }) {
     .filter(Boolean).join(' · ');
 }
 
-/** @param {Row[]} rows @returns {Mirror[]} */
+/** @param {MirrorPartition[]} rows @returns {Mirror[]} */
 function mirrorsOf(rows) {
   return [...Map.groupBy(rows, (row) => row.stream).values()]
     .map((own) => ({ ...own[0], ...statusOf(own), partitions: own.length }));
@@ -118,7 +119,7 @@ function mirrorColumns({ chosen, onChoose }) {
   ];
 }
 
-/** @param {{link: string, status: Loaded<Row[]>, mirrors?: Mirror[]} & Choice} props */
+/** @param {{link: string, status: Loaded<MirrorPartition[]>, mirrors?: Mirror[]} & Choice} props */
 function LinkTabs({ link, status, mirrors, ...choice }) {
   const [tab, setTab] = useParam('tab', 'mirrors');
   const shared = { link, error: status.error };
@@ -138,7 +139,7 @@ function LinkTabs({ link, status, mirrors, ...choice }) {
     ${(tabs.find(({ id }) => id === tab) ?? tabs[0]).body}`;
 }
 
-/** @param {{link: string, rows?: Row[]}} props further properties go to the table */
+/** @param {{link: string, rows?: MirrorPartition[]}} props further properties go to the table */
 function Copies({ link, rows, ...rest }) {
   const [search, setSearch] = useParam('search');
   const found = rows?.filter((row) => row.stream.toLowerCase().includes(search.trim().toLowerCase()))
@@ -148,11 +149,11 @@ function Copies({ link, rows, ...rest }) {
       command=${commandLine(['link', 'mirror', link, '*/*', '--groups'])} />`;
   return html`
     <${Toolbar}><${Search} value=${search} onChange=${setSearch} placeholder="Search mirrors" /><//>
-    <${Table} rows=${found} rowKey=${(/** @type {Row} */ row) => `${row.stream}/${row.partition}`} href=${hrefOf}
+    <${Table} rows=${found} rowKey=${(/** @type {MirrorPartition} */ row) => `${row.stream}/${row.partition}`} href=${hrefOf}
       empty=${search ? html`<${NoSuchName} />` : none} ...${rest} />`;
 }
 
-/** @param {{status: Loaded<Row[]>}} props */
+/** @param {{status: Loaded<MirrorPartition[]>}} props */
 function Followers({ status }) {
   /** @type {Loaded<import('../groups/summary.js').Group[]>} */
   const { data, error } = useList('/groups', {});

@@ -10,8 +10,9 @@ import { Text } from '../../kit/text.js';
 import { LAG_COLUMNS, linkStatusOf, STATE_COLUMN } from './mirrors.js';
 
 /**
+ * @import { MirrorPartition } from 'hadron-api'
  * @import { Loaded } from '../../kit/poll.js'
- * @import { Link, Row, Status } from './mirrors.js'
+ * @import { Link, Status } from './mirrors.js'
  */
 
 const nameOf = (/** @type {Link} */ link) => link.name;
@@ -30,7 +31,7 @@ const COLUMNS = [
 export default function LinkList() {
   /** @type {Loaded<Link[]>} */
   const links = useList('/objects', { kind: 'Link' });
-  /** @type {Loaded<Row[]>} */
+  /** @type {Loaded<MirrorPartition[]>} */
   const status = useList('/mirrors', {});
   const byLink = Map.groupBy(status.data ?? [], (row) => row.link);
   const rows = status.loading ? undefined : links.data?.map((link) => ({

@@ -10,10 +10,9 @@ import { State } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 
 /**
- * @typedef {{name: string, spec: {url: string, credentials?: string, rate?: string}}} Link
+ * @import { LinkSpec, MirrorPartition } from 'hadron-api'
+ * @typedef {{name: string, spec: LinkSpec}} Link
  * @typedef {{state: string, lagRecords: number | null, lagSeconds: number | null, lostOffsets: number | null}} Status
- * @typedef {Status & {stream: string, partition: number, link: string, source: string, end: number | null,
- *   sourceEnd: number | null, problem: string | null, unprovenAt: number | null}} Row
  */
 
 // As in the finding `lagging-mirror`.
@@ -42,7 +41,7 @@ export const worstFirst = (first, second) => ORDER.indexOf(first) - ORDER.indexO
 
 /**
  * Splits the node's states where the causes need different advice.
- * @param {Row} row
+ * @param {MirrorPartition} row
  */
 export function stateOf({ state, end, problem, lagSeconds }) {
   if (state === 'unreachable' && end === null) return 'leaderless';
@@ -53,7 +52,7 @@ export function stateOf({ state, end, problem, lagSeconds }) {
 
 /**
  * Sums up partitions. The lag in records is unknown if that of one partition is.
- * @param {Row[]} rows
+ * @param {MirrorPartition[]} rows
  * @returns {Status}
  */
 export function statusOf(rows) {
@@ -72,12 +71,12 @@ export function lagTime({ lagSeconds }) {
   return lagSeconds === 0 ? '0s' : duration(lagSeconds && lagSeconds * 1000);
 }
 
-/** @param {Row[]} rows */
+/** @param {MirrorPartition[]} rows */
 export const streamsOf = (rows) => [...new Set(rows.map((row) => row.stream))];
 
 /**
  * Counts the mirrors in the worst state, so that one deleted stream does not read as a lost cluster.
- * @param {Row[]} rows
+ * @param {MirrorPartition[]} rows
  */
 export function linkStatusOf(rows) {
   const status = statusOf(rows);
@@ -107,7 +106,7 @@ export const LAG_COLUMNS = [
  * @param {{stream: string, link: string, source: string}} props
  */
 export function MirrorLine({ stream, link, source }) {
-  /** @type {import('../../kit/poll.js').Loaded<Row[]>} */
+  /** @type {import('../../kit/poll.js').Loaded<MirrorPartition[]>} */
   const { data = [] } = useList('/mirrors', {});
   const status = statusOf(data.filter((row) => row.stream === stream));
   const records = status.lagRecords === null ? '' : `${plural(status.lagRecords, 'record')}, `;

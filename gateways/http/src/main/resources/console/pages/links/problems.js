@@ -5,7 +5,7 @@ import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 import { lookOf, stateOf, streamsOf, worstFirst } from './mirrors.js';
 
-/** @import { Row } from './mirrors.js' */
+/** @import { MirrorPartition } from 'hadron-api' */
 
 const MOST_CAUSES = 3;
 
@@ -27,7 +27,7 @@ const ADVICE = {
 
 /**
  * Shows one notice for each troubled state, and the other findings of the link and its mirrors.
- * @param {{link: string, rows: Row[]}} props
+ * @param {{link: string, rows: MirrorPartition[]}} props
  */
 export function Problems({ link, rows }) {
   const { findings = [] } = useFindings();
@@ -41,7 +41,7 @@ export function Problems({ link, rows }) {
       .map((finding) => html`<${FindingNotice} finding=${finding} />`)}`;
 }
 
-/** @param {{state: string, rows: Row[]}} props */
+/** @param {{state: string, rows: MirrorPartition[]}} props */
 function Trouble({ state, rows }) {
   const { tone, text } = lookOf(state);
   return html`
@@ -50,7 +50,7 @@ function Trouble({ state, rows }) {
     <//>`;
 }
 
-/** @param {{rows: Row[]}} props a problem may quote the source, so it is shown as a user's text */
+/** @param {{rows: MirrorPartition[]}} props a problem may quote the source, so it is shown as a user's text */
 export function Causes({ rows }) {
   const causes = [...Map.groupBy(rows.filter((row) => row.problem), (row) => row.problem)];
   return causes.length > 0 && html`

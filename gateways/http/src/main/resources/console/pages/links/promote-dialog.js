@@ -10,28 +10,26 @@ import { Table } from '../../kit/table.js';
 import { Causes } from './problems.js';
 
 /**
+ * @import { PromotionResult, PromotionResultGroup, PromotionResultPartition } from 'hadron-api'
+ * @import { PromotionResultPipeline } from 'hadron-api'
  * @import { Column } from '../../kit/table.js'
- * @typedef {import('./mirrors.js').Row & {loss: string | null}} Partition
- * @typedef {{group: string, stream: string, fresh: boolean, mayRepeat: number | null}} Group
- * @typedef {{pipeline: string, mayRepeat: string | null}} Pipeline
- * @typedef {{promoted: boolean, mayLose: boolean | null, streams: string[], partitions: Partition[], groups: Group[],
- *   pipelines?: Pipeline[], warnings: string[], failure?: ApiError}} Promotion
+ * @typedef {PromotionResult & {failure?: ApiError}} Promotion
  */
 
-/** @type {Column<Partition>[]} */
+/** @type {Column<PromotionResultPartition>[]} */
 const LOSSES = [
   { title: 'Mirror', cell: (row) => row.stream },
   { title: 'Partition', width: 80, cell: (row) => row.partition },
   { title: 'May be lost', width: 400, cell: (row) => sentence(row.loss ?? '') },
 ];
 
-/** @type {Column<Pipeline>[]} */
+/** @type {Column<PromotionResultPipeline>[]} */
 const STAGES = [
   { title: 'Pipeline', cell: (row) => row.pipeline },
   { title: 'May repeat', width: 400, cell: (row) => sentence(row.mayRepeat ?? '') },
 ];
 
-/** @type {Column<Group>[]} */
+/** @type {Column<PromotionResultGroup>[]} */
 const REPEATS = [
   { title: 'Group', cell: (row) => (row.group === 'kafka:*' ? `Kafka's groups on ${row.stream}` : row.group) },
   { title: 'May repeat', width: 240,
@@ -110,7 +108,7 @@ function Comparison(promotion) {
     ${losses.length > 0 && html`
       <div class="scroller promote-list">
         <${Table} label="May be lost" columns=${LOSSES} rows=${losses}
-          rowKey=${(/** @type {Partition} */ row) => `${row.stream}/${row.partition}`} />
+          rowKey=${(/** @type {PromotionResultPartition} */ row) => `${row.stream}/${row.partition}`} />
       </div>
       <p class="label">
         ${plural(losses.length, 'partition')} in all. Later writes to the source are not copied either.
@@ -118,12 +116,12 @@ function Comparison(promotion) {
     ${repeats.length > 0 && html`
       <div class="scroller promote-list">
         <${Table} label="May repeat" columns=${REPEATS} rows=${repeats}
-          rowKey=${(/** @type {Group} */ row) => `${row.group} ${row.stream}`} />
+          rowKey=${(/** @type {PromotionResultGroup} */ row) => `${row.group} ${row.stream}`} />
       </div>`}
     ${stages.length > 0 && html`
       <div class="scroller promote-list">
         <${Table} label="Pipelines" columns=${STAGES} rows=${stages}
-          rowKey=${(/** @type {Pipeline} */ row) => row.pipeline} />
+          rowKey=${(/** @type {PromotionResultPipeline} */ row) => row.pipeline} />
       </div>`}
     <${Notes} notes=${warnings.map(sentence)} />`;
 }

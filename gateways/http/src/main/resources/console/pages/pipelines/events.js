@@ -13,7 +13,7 @@ import { KeyOf, placeOf } from '../messages/message.js';
 import { nameOf, NO_FILTERS, parkedStages } from './model.js';
 import { titleOf } from './orders.js';
 
-/** @import { Instance, Pipeline, Spec } from './model.js' */
+/** @import { InstanceHistory, PipelineSpec, PipelineStatus } from 'hadron-api' */
 
 /** The node cuts a key at 256 bytes, and a character has up to four. */
 const UNCUT_KEY_BYTES = 252;
@@ -46,7 +46,7 @@ function useEventFields(types) {
   return { type, value, fields, invalid: fits ? '' : `The type must match ${visible(types.join(' or '))}.` };
 }
 
-/** @param {{pipeline: Pipeline, spec: Spec}} props */
+/** @param {{pipeline: PipelineStatus, spec: PipelineSpec}} props */
 export function StartInstance({ pipeline, spec: { triggers = [], unique } }) {
   const name = nameOf(pipeline);
   const [key, setKey] = useState('');
@@ -70,12 +70,12 @@ export function StartInstance({ pipeline, spec: { triggers = [], unique } }) {
 
 /**
  * An event may be too large to be shown. Its instance has the key as text, which is exact unless it is cut or binary.
- * @param {Instance} instance
+ * @param {InstanceHistory} instance
  */
 const wholeKey = ({ key }) => (key && toBytes(key).length <= UNCUT_KEY_BYTES && !key.includes('\ufffd') ? key : null);
 
 /**
- * @param {{instance: Instance, input: string, types: string[],
+ * @param {{instance: InstanceHistory, input: string, types: string[],
  *   root?: import('../messages/message.js').Contents}} props `root` has the exact key, which may be long or binary
  */
 export function SendEvent({ instance, input, types, root }) {

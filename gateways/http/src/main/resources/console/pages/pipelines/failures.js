@@ -11,17 +11,14 @@ import { Text } from '../../kit/text.js';
 import { Badge, nameOf } from './model.js';
 import { CancelParked, RetryParked } from './orders.js';
 
-/**
- * @import { Pipeline } from './model.js'
- * @typedef {{stage: string, reason: string, count: number}} Cause
- */
+/** @import { ParkedReasons, ParkedReasonsCount, PipelineStatus } from 'hadron-api' */
 
 const FEW = 4;
 
 /** Each answer reads all parked instances. Beyond this number the page asks less often. */
 const MANY_PARKED = 1000;
 
-/** @param {{pipeline: Pipeline, cause: Cause, chosen: boolean}} props */
+/** @param {{pipeline: PipelineStatus, cause: ParkedReasonsCount, chosen: boolean}} props */
 function CauseRow({ pipeline, cause: { stage, reason, count: amount }, chosen }) {
   // An empty or hidden reason is no filter: a retry by it would take the other reasons along.
   const obstacle = missingRight([need('consume', pipeline.input)])
@@ -43,7 +40,7 @@ function CauseRow({ pipeline, cause: { stage, reason, count: amount }, chosen })
 
 /**
  * The parked instances by stage and reason. "All" follows the filters in the address.
- * @param {{pipeline: Pipeline}} props
+ * @param {{pipeline: PipelineStatus}} props
  */
 export function Failures({ pipeline }) {
   const name = nameOf(pipeline);
@@ -54,7 +51,7 @@ export function Failures({ pipeline }) {
   const [until] = useParam('until');
   const [expanded, setExpanded] = useState(false);
   const everyMs = pipeline.parked > MANY_PARKED ? 20_000 : 2000;
-  /** @type {import('../../kit/poll.js').Loaded<{reasons: Cause[], complete: boolean}>} */
+  /** @type {import('../../kit/poll.js').Loaded<ParkedReasons>} */
   const { data, error, loading } = usePoll(`/pipelines/${name}/failures`, {}, { everyMs });
 
   const causes = data?.reasons.filter((cause) => !stage || cause.stage === stage) ?? [];

@@ -2,7 +2,10 @@
 
 import { visible } from '../../kit/text.js';
 
-/** @import { Spec, StageSpec } from './model.js' */
+/**
+ * @import { PipelineSpec } from 'hadron-api'
+ * @import { StageSpec } from './model.js'
+ */
 
 /** The kinds of edges other than the plain one. Each has its own sign, so that none depends on colour. */
 export const EDGE_KINDS = [
@@ -25,7 +28,7 @@ export const ownerOf = (output) => output.split('.')[0];
 /** @param {StageSpec} stage */
 const needsOf = ({ dependencies = [], each }) => dependencies.concat(each ?? []);
 
-/** @param {Spec} spec @param {string} name */
+/** @param {PipelineSpec} spec @param {string} name */
 export const stageIn = (spec, name) => spec.stages.find((stage) => stage.name === name);
 
 /** @param {StageSpec} stage */
@@ -37,7 +40,7 @@ export const continuesOnTimeout = (stage) => stage?.await?.onTimeout === 'contin
 
 /**
  * Returns the needed outputs that a handler or a wait may leave out. An `each` stage always gives a list.
- * @param {Spec} spec
+ * @param {PipelineSpec} spec
  * @param {StageSpec} stage
  */
 function optionalNeeds(spec, stage) {
@@ -48,7 +51,7 @@ function optionalNeeds(spec, stage) {
   });
 }
 
-/** @param {Spec} spec @param {{from: string, to: string}} edge */
+/** @param {PipelineSpec} spec @param {{from: string, to: string}} edge */
 export function kindOf(spec, { from, to }) {
   const stage = stageIn(spec, to);
   if (from === CANCEL_ON || to === CANCEL_ON) return CANCEL;
@@ -62,7 +65,7 @@ export function kindOf(spec, { from, to }) {
 
 /**
  * Says when and how often a stage runs; '' = always, and once.
- * @param {Spec} spec
+ * @param {PipelineSpec} spec
  * @param {StageSpec} stage
  */
 export function conditionOf(spec, stage) {

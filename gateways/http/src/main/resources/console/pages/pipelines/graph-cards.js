@@ -7,7 +7,7 @@ import { conditionOf, stageIn, waitText } from './flow.js';
 import { instancesHref, lacksWorker, lookOf, stageState } from './model.js';
 import { formatRate } from './rates.js';
 
-/** @typedef {import('./model.js').Pipeline} Pipeline */
+/** @import { PipelineSpec, PipelineStatus, StageFigures } from 'hadron-api' */
 
 const NOTABLE_WAIT_MS = 10_000;
 
@@ -31,7 +31,7 @@ function Count({ label, value, tone }) {
   `;
 }
 
-/** @param {{pipeline: Pipeline, triggers?: string[], rate?: number}} props */
+/** @param {{pipeline: PipelineStatus, triggers?: string[], rate?: number}} props */
 export function InputCard({ pipeline, triggers, rate }) {
   const caption = triggers ? `on ${visible(triggers.join(', '))}` : 'on every record';
   return html`
@@ -45,7 +45,7 @@ export function InputCard({ pipeline, triggers, rate }) {
   `;
 }
 
-/** @param {{pipeline: Pipeline, types: string[]}} props */
+/** @param {{pipeline: PipelineStatus, types: string[]}} props */
 export function CancelCard({ pipeline, types }) {
   const caption = `on ${visible(types.join(', '))}`;
   return html`
@@ -59,7 +59,7 @@ export function CancelCard({ pipeline, types }) {
 }
 
 /**
- * @param {{stage: import('./model.js').Stage, pipeline: Pipeline, spec: import('./model.js').Spec, rate?: number,
+ * @param {{stage: StageFigures, pipeline: PipelineStatus, spec: PipelineSpec, rate?: number,
  *   selected: boolean, onClick: () => void}} props
  */
 export function StageCard({ stage, pipeline, spec, rate, selected, onClick }) {

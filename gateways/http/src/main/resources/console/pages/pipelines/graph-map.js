@@ -3,6 +3,8 @@ import { html } from '../../kit/html.js';
 import { CARD } from './layout.js';
 import { lookOf, stageState } from './model.js';
 
+/** @import { PipelineStatus } from 'hadron-api' */
+
 const WHOLE = { x: 0, y: 0, width: 1, height: 1 };
 const LARGEST = { width: 560, height: 64, scale: 0.14 };
 
@@ -36,7 +38,7 @@ function useVisiblePart(viewport, layout) {
 
 /**
  * A miniature of a graph that does not fit. It shows trouble out of sight, and a drag scrolls there.
- * @param {{layout: import('./layout.js').Layout, pipeline: import('./model.js').Pipeline,
+ * @param {{layout: import('./layout.js').Layout, pipeline: PipelineStatus,
  *   viewport: {current: HTMLElement | null}}} props
  */
 export function GraphMap({ layout, pipeline, viewport }) {

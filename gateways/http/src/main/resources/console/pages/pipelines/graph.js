@@ -6,8 +6,7 @@ import { GraphMap } from './graph-map.js';
 import { CARD, layOut } from './layout.js';
 import { INPUT } from './rates.js';
 
-/** @typedef {import('./model.js').Pipeline} Pipeline */
-/** @typedef {import('./model.js').Spec} Spec */
+/** @import { PipelineSpec, PipelineStatus } from 'hadron-api' */
 
 /** Below this scale the labels are too small, so the graph scrolls. */
 const SMALLEST_SCALE = 0.9;
@@ -18,8 +17,8 @@ const CAPTION = 20;
 
 /**
  * A stage that only open instances of an earlier revision have stands alone.
- * @param {Pipeline} pipeline
- * @param {Spec} spec
+ * @param {PipelineStatus} pipeline
+ * @param {PipelineSpec} spec
  * @returns {import('./layout.js').Vertex[]}
  */
 function verticesOf(pipeline, spec) {
@@ -100,7 +99,7 @@ function Legend({ kinds }) {
 }
 
 /**
- * @param {{pipeline: Pipeline, spec: Spec, rates: import('./rates.js').Rates, selected: string,
+ * @param {{pipeline: PipelineStatus, spec: PipelineSpec, rates: import('./rates.js').Rates, selected: string,
  *   onSelect: (stage: string) => void}} props
  */
 export function Graph({ pipeline, spec, rates, selected, onSelect }) {

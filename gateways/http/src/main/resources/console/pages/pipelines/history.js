@@ -6,13 +6,13 @@ import { Text } from '../../kit/text.js';
 import { formatTime, Time, useZone } from '../../kit/time.js';
 import { lookOf } from './model.js';
 
-/** @import { Instance, Output, Step } from './model.js' */
+/** @import { InstanceHistory, InstanceStageOutput, InstanceStep } from 'hadron-api' */
 
 const ORDERS = ['RETRIED', 'RERUN', 'REVISED', 'COMPENSATING', 'RESOLVED', 'REDRIVEN'];
 const ENDS = ['DONE', 'GIVEN_UP', 'PARKED'];
 const TEXT_IN_WORDS = ['DEAD_LETTERED', 'REVISED'];
 
-/** @param {Step} step @param {Instance} instance */
+/** @param {InstanceStep} step @param {InstanceHistory} instance */
 function words(step, instance) {
   const { kind, attempt, text } = step;
   const stage = instance.stages.find(({ name }) => name === step.stage);
@@ -37,7 +37,7 @@ function words(step, instance) {
   }
 }
 
-/** @param {string} stage @param {Output} output */
+/** @param {string} stage @param {InstanceStageOutput} output */
 function outputLink(stage, { name, stream, partition, offset, placed, count }) {
   const value = `${stage}.${name}${count === null ? '' : '[0]'}`;
   const message = offset >= 0 && `${partition}/${offset}`;
@@ -55,8 +55,8 @@ function outputLink(stage, { name, stream, partition, offset, placed, count }) {
 
 /**
  * The broker keeps only the outputs of a stage's last completion. A list that was given up has those of its done items.
- * @param {Step} step
- * @param {Instance} instance
+ * @param {InstanceStep} step
+ * @param {InstanceHistory} instance
  */
 function outputsOf(step, { timeline, stages }) {
   const last = timeline.findLast(({ kind, stage }) => ENDS.includes(kind) && stage === step.stage);
@@ -65,18 +65,18 @@ function outputsOf(step, { timeline, stages }) {
 
 /**
  * Of many failures in a row, the broker keeps the first and the last two.
- * @param {Step} step
- * @param {Step[]} earlier
+ * @param {InstanceStep} step
+ * @param {InstanceStep[]} earlier
  */
 function droppedBefore(step, earlier) {
   const previous = earlier.findLast(({ stage, index }) => stage === step.stage && index === step.index);
   return step.kind === 'FAILED' && previous?.kind === 'FAILED' ? step.attempt - previous.attempt - 1 : 0;
 }
 
-/** @param {{instance: Instance}} props */
+/** @param {{instance: InstanceHistory}} props */
 export function History({ instance }) {
   useZone();
-  const start = /** @type {Step} */ ({ at: instance.started, kind: 'STARTED' });
+  const start = /** @type {InstanceStep} */ ({ at: instance.started, kind: 'STARTED' });
   const steps = [start, ...instance.timeline];
   const severalDays = new Set(steps.map(({ at }) => formatTime(at).split(' ')[0])).size > 1;
 

@@ -18,9 +18,8 @@ import { ROOT, StepValues, useValues, ValueBody } from './values.js';
 import { Verdict } from './verdict.js';
 
 /**
+ * @import { InstanceHistory, PipelineSpec, PipelineStatus, RecordPreview } from 'hadron-api'
  * @import { Loaded } from '../../kit/poll.js'
- * @import { Instance, Pipeline, Spec } from './model.js'
- * @typedef {{offset: number, value: string | null, valueEncoding?: string}} Message
  */
 
 /** @param {import('./values.js').LoadedValues} values */
@@ -37,13 +36,13 @@ function EventValue({ input, id }) {
   if (hidden) return html`<p class="muted">The event and the reasons are hidden. ${hidden}</p>`;
   return html`
     <${Await} of=${loaded}>
-      ${(/** @type {Message[]} */ [message]) => message?.offset === Number(from)
+      ${(/** @type {RecordPreview[]} */ [message]) => message?.offset === Number(from)
         ? html`<${ValueView} value=${message.value} encoding=${message.valueEncoding} />`
         : html`<p class="muted">The stream no longer has this event. The stages use the instance's own copy.</p>`}
     <//>`;
 }
 
-/** @param {{instance: Instance, pipeline?: Pipeline, values: import('./values.js').LoadedValues}} props */
+/** @param {{instance: InstanceHistory, pipeline?: PipelineStatus, values: import('./values.js').LoadedValues}} props */
 function EventCard({ instance, pipeline, values }) {
   const { id, key, type, eventId, started, ended, revision } = instance;
   const input = pipeline?.input;
@@ -70,9 +69,9 @@ function EventCard({ instance, pipeline, values }) {
 
 /** @param {{namespace: string, name: string, partition: string, offset: string}} props */
 export default function InstancePage({ namespace, name, partition, offset }) {
-  /** @type {Loaded<Instance>} */
+  /** @type {Loaded<InstanceHistory>} */
   const loaded = usePoll(path`/pipelines/${namespace}/${name}/instances/${partition}/${offset}`);
-  /** @type {Loaded<{spec: Spec, status: Pipeline}>} */
+  /** @type {Loaded<{spec: PipelineSpec, status: PipelineStatus}>} */
   const described = usePoll(path`/objects/Pipeline/${namespace}/${name}`);
   const { spec, status: pipeline } = described.data ?? {};
   const instance = loaded.data;

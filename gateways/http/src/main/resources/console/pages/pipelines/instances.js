@@ -14,7 +14,7 @@ import { Ago } from '../../kit/time.js';
 import { TimeFilter } from '../messages/filters.js';
 import { Badge, instanceHref, lookOf, nameOf, NO_FILTERS, openMs, rowState } from './model.js';
 
-/** @import { InstanceRow, Pipeline, Spec } from './model.js' */
+/** @import { InstanceRow, PipelineSpec, PipelineStatus } from 'hadron-api' */
 
 const FIRST_ROWS = 50;
 const MOST_ROWS = 500;
@@ -100,7 +100,7 @@ function FilterChip({ name }) {
     <//>`;
 }
 
-/** @param {{pipeline: Pipeline, spec: Spec, wanted: string, filtered: boolean}} props */
+/** @param {{pipeline: PipelineStatus, spec: PipelineSpec, wanted: string, filtered: boolean}} props */
 function NoInstances({ pipeline: { input }, spec, wanted, filtered }) {
   if (filtered) {
     const clear = () => setParams(NO_FILTERS);
@@ -121,7 +121,7 @@ function NoInstances({ pipeline: { input }, spec, wanted, filtered }) {
       command=${commandLine(['pub', input, type && `--type=${type}`, 'hello'])} />`;
 }
 
-/** @param {{pipeline: Pipeline, spec: Spec}} props */
+/** @param {{pipeline: PipelineStatus, spec: PipelineSpec}} props */
 export function Instances({ pipeline, spec }) {
   const [state, setState] = useParam('state');
   const [stage] = useParam('stage');
@@ -142,6 +142,7 @@ export function Instances({ pipeline, spec }) {
   const query = {
     parked: state === 'parked', open: state === 'open', state: end, stage, reason, key, since, until, newest: true,
   };
+  /** @type {import('../../kit/poll.js').Loaded<InstanceRow[]>} */
   const { data, error } = usePoll(`/pipelines/${nameOf(pipeline)}/instances`, { ...query, limit: limit + 1 });
   const list = useRef(/** @type {HTMLElement | null} */ (null));
   const { rows, outdated } = useSteadyRows(data?.slice(0, limit), list.current);

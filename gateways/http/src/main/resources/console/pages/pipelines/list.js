@@ -9,12 +9,12 @@ import { href, objectHref, useNamespace, useParam } from '../../kit/router.js';
 import { Table } from '../../kit/table.js';
 import { lookOf, PipelineBadge, pipelineState, stageState } from './model.js';
 
-/** @import { Pipeline } from './model.js' */
+/** @import { PipelineStatus } from 'hadron-api' */
 
-/** @param {Pipeline} pipeline */
+/** @param {PipelineStatus} pipeline */
 const linkTo = (pipeline) => objectHref('Pipeline', fullName(pipeline));
 
-/** @param {Pipeline} pipeline */
+/** @param {PipelineStatus} pipeline */
 function stageStrip(pipeline) {
   return html`
     <span class="pipeline-strip" role="img" aria-label=${plural(pipeline.stages.length, 'stage')}>
@@ -25,7 +25,7 @@ function stageStrip(pipeline) {
     </span>`;
 }
 
-/** @type {import('../../kit/table.js').Column<Pipeline>[]} */
+/** @type {import('../../kit/table.js').Column<PipelineStatus>[]} */
 const COLUMNS = [
   { title: 'Pipeline', cell: (row) => html`<${NameLink} of=${row} href=${linkTo(row)} />`, sort: fullName },
   { title: 'State', width: 150, cell: (row) => html`<${PipelineBadge} pipeline=${row} />`, sort: pipelineState },
@@ -43,7 +43,7 @@ const COLUMNS = [
 
 export default function PipelinesPage() {
   const [search] = useParam('q');
-  /** @type {import('../../kit/poll.js').Loaded<Pipeline[]>} */
+  /** @type {import('../../kit/poll.js').Loaded<PipelineStatus[]>} */
   const { data, error } = usePoll('/pipelines', { namespace: useNamespace() });
   const rows = data && matching(data, search);
   const none = data?.length === 0;

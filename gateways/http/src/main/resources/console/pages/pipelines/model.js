@@ -7,35 +7,10 @@ import { State } from '../../kit/state.js';
 import { visible } from '../../kit/text.js';
 
 /**
- * @typedef {{name: string, waiting: number, backingOff: number, inFlight: number, parked: number,
- *   done: number, failed: number, oldestMs: number, workers: string[], wait: boolean, awaiting: number,
- *   skipped: number}} Stage
- * @typedef {{namespace: string, name: string, input: string, revision: number, paused: boolean, lag: number,
- *   open: number, running: number, parked: number, started: number, done: number, cancelled: number,
- *   deadLettered: number, lost: number, unmatched: number, stages: Stage[], problems: string[],
- *   waiting: number, compensated: number, duplicates: number, unclaimed: number,
- *   unanswered: {partition: number, reason: string}[]}} Pipeline
- * @typedef {{name: string, namespace?: string, stream?: string, optional?: boolean, many?: boolean}} OutputSpec
- * @typedef {{name: string, after?: string[], dependencies?: string[], timeout?: string, outputs?: OutputSpec[],
- *   await?: {types?: string[], timeout?: string, onTimeout?: string}, each?: string, onFailure?: string[],
- *   uses?: string[], retry?: {maxAttempts: number, backoff: {from: string, to: string}, onUnknown?: string}}} StageSpec
- * @typedef {{triggers?: string[], ordering: string, deadLetter?: string, stages: StageSpec[],
- *   cancelOn?: string[], unique?: string}} Spec
- *
- * @typedef {{pipeline: string, id: string, run: number, state: string, at: string, revision: number,
- *   key: string | null, type: string | null, eventId: string | null, started: string, ended: string | null,
- *   ageMs: number, reason: string, behind: string | null, delayedUntil: string | null,
- *   cancelling: boolean}} InstanceRow
- * @typedef {{name: string, stream: string, partition: number, offset: number, placed: boolean,
- *   count: number | null}} Output
- * @typedef {{name: string, state: string, attempts: number, at: string | null, worker: string,
- *   waitsFor: string[], outputs: Output[], detail: string, awaits: string[], items: number | null,
- *   itemsDone: number, itemsGivenUp: number, inputs: string[], uncertain: boolean, idempotencyKey: string,
- *   index: number | null}} StageRun
- * @typedef {{at: string, kind: string, stage: string, attempt: number, tookMs: number, who: string,
- *   text: string, index: number | null}} Step
- * @typedef {InstanceRow & {stages: StageRun[], timeline: Step[]}} Instance
- *
+ * @import { InstanceHistory, InstanceRow, InstanceStage, PipelineSpec, PipelineStatus } from 'hadron-api'
+ * @import { StageFigures } from 'hadron-api'
+ * @typedef {PipelineSpec['stages'][number]} StageSpec
+ * @typedef {NonNullable<StageSpec['outputs']>[number]} OutputSpec
  * @typedef {{tone: string, icon: string, word: string}} Look
  */
 
@@ -86,12 +61,12 @@ export function Badge({ state, children }) {
   return html`<${State} tone=${tone} icon=${icon}>${children || word}<//>`;
 }
 
-/** @param {Stage} stage */
+/** @param {StageFigures} stage */
 export const lacksWorker = (stage) => !stage.wait && stage.workers.length === 0 && stage.waiting > 0;
 
 /**
- * @param {Stage} stage
- * @param {Pipeline} pipeline
+ * @param {StageFigures} stage
+ * @param {PipelineStatus} pipeline
  * @returns {string}
  */
 export function stageState(stage, pipeline) {
@@ -103,7 +78,7 @@ export function stageState(stage, pipeline) {
   return stage.workers.length > 0 ? 'ACTIVE' : 'IDLE';
 }
 
-/** @param {Pipeline} pipeline */
+/** @param {PipelineStatus} pipeline */
 export function pipelineState(pipeline) {
   if (pipeline.unanswered.length > 0) return 'INCOMPLETE';
   if (pipeline.paused) return 'PAUSED';
@@ -112,13 +87,13 @@ export function pipelineState(pipeline) {
   return ['NO_WORKER', 'PARKED', 'ACTIVE', 'WAITING'].find((state) => states.includes(state)) ?? 'IDLE';
 }
 
-/** @param {{pipeline: Pipeline}} props */
+/** @param {{pipeline: PipelineStatus}} props */
 export function PipelineBadge({ pipeline }) {
   const state = pipelineState(pipeline);
   return html`<${Badge} state=${state}>${state === 'PARKED' && `${count(pipeline.parked)} parked`}<//>`;
 }
 
-/** @param {Pipeline} pipeline */
+/** @param {PipelineStatus} pipeline */
 export const nameOf = (pipeline) => `${pipeline.namespace}/${pipeline.name}`;
 
 /**
@@ -132,7 +107,7 @@ export const NO_FILTERS = { state: null, stage: null, reason: null, since: null,
 /** @param {string} state of the instances that the open page of a pipeline shall list */
 export const instancesHref = (state) => hrefWith({ ...NO_FILTERS, state, key: null, tab: null });
 
-/** @param {Instance} instance */
+/** @param {InstanceHistory} instance */
 export const parkedStages = (instance) => instance.stages.filter((stage) => stage.state === 'PARKED');
 
 /**
@@ -141,11 +116,11 @@ export const parkedStages = (instance) => instance.stages.filter((stage) => stag
  */
 export const answeredAt = (instance) => Date.parse(instance.started) + instance.ageMs;
 
-/** @param {Instance} instance */
+/** @param {InstanceHistory} instance */
 export const canOnlyBeCancelled = (instance) =>
   instance.timeline.some((step) => step.kind === 'PARKED' && step.cause === 'EVENT_NOT_KEPT');
 
-/** @param {StageRun} stage a waiting one */
+/** @param {InstanceStage} stage a waiting one */
 export const awaited = ({ awaits }) => (awaits.length > 0 ? `waits for ${visible(awaits.join(' or '))}` : 'sleeps');
 
 /** @param {InstanceRow} instance */
@@ -153,8 +128,8 @@ export const openMs = ({ started, ended, ageMs }) => (ended ? Date.parse(ended) 
 
 /**
  * The broker counts an instance as running while any stage could run. This names its obstacle.
- * @param {Instance} instance
- * @param {Pipeline} [pipeline]
+ * @param {InstanceHistory} instance
+ * @param {PipelineStatus} [pipeline]
  */
 export function stateOf(instance, pipeline) {
   const { state, stages } = instance;
@@ -168,7 +143,7 @@ export function stateOf(instance, pipeline) {
 /**
  * A row does not tell running from waiting. It is only "open" unless the pipeline's figures decide that.
  * @param {{state: string, at: string, cancelling?: boolean}} row
- * @param {Pipeline} [pipeline]
+ * @param {PipelineStatus} [pipeline]
  */
 export function rowState({ state, at, cancelling }, pipeline) {
   if (state !== 'RUNNING') return state;

@@ -10,7 +10,7 @@ import { Text, visible } from '../../kit/text.js';
 import { canOnlyBeCancelled, parkedStages } from './model.js';
 
 /**
- * @import { Instance } from './model.js'
+ * @import { InstanceHistory } from 'hadron-api'
  * @typedef {{name: string, stage?: string, reason?: string, amount?: number, unavailable?: string}} Selection
  */
 
@@ -19,7 +19,7 @@ const MAX_KEY_LENGTH = 48;
 
 /**
  * People know an instance by its key. An id alone, such as 0/9, reads as a count.
- * @param {Instance} instance
+ * @param {InstanceHistory} instance
  */
 export const titleOf = ({ key, id }) => (key && key.length <= MAX_KEY_LENGTH ? visible(key) : `instance ${id}`);
 
@@ -53,7 +53,7 @@ function useCheck(label) {
 const useCompensation = () => useCheck('Compensate: run the onFailure stages, if there are any');
 
 /**
- * @param {Instance} instance
+ * @param {InstanceHistory} instance
  * @param {number} [revision] of the pipeline
  * @returns {ReturnType<typeof useCheck>}
  */
@@ -119,7 +119,7 @@ export function CancelParked(selection) {
     <//>`;
 }
 
-/** @param {{instance: Instance, revision?: number}} props */
+/** @param {{instance: InstanceHistory, revision?: number}} props */
 export function Retry({ instance, revision }) {
   const { pipeline, id } = instance;
   const at = parkedStages(instance).map(({ name }) => name).join(', ');
@@ -133,7 +133,7 @@ export function Retry({ instance, revision }) {
     <//>`;
 }
 
-/** @param {{instance: Instance}} props */
+/** @param {{instance: InstanceHistory}} props */
 export function Cancel({ instance }) {
   const { pipeline, id, cancelling } = instance;
   const [compensate, choice] = useCompensation();
@@ -150,7 +150,7 @@ export function Cancel({ instance }) {
     <//>`;
 }
 
-/** @param {{instance: Instance, revision?: number}} props */
+/** @param {{instance: InstanceHistory, revision?: number}} props */
 export function Rerun({ instance, revision }) {
   const { pipeline, id, stages } = instance;
   const [latest, choice] = useLatest(instance, revision);

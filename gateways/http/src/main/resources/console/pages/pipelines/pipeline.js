@@ -21,8 +21,8 @@ import { DONE, formatRate, rateMeter } from './rates.js';
 import { selectStage, StageDetails, StageTable } from './stages.js';
 
 /**
- * @import { Pipeline, Spec } from './model.js'
- * @typedef {{spec: Spec, status: Pipeline}} Described
+ * @import { PipelineSpec, PipelineStatus } from 'hadron-api'
+ * @typedef {{spec: PipelineSpec, status: PipelineStatus}} Described
  */
 
 /** Rates need two answers, so the second one is asked for early. */
@@ -37,7 +37,7 @@ const TABS = [
   { id: 'charts', label: 'Charts' },
 ];
 
-/** @param {Pipeline} pipeline */
+/** @param {PipelineStatus} pipeline */
 function warnings({ problems, unanswered, lost }) {
   const silent = plural(unanswered.length, 'partition');
   return [
@@ -47,7 +47,7 @@ function warnings({ problems, unanswered, lost }) {
   ];
 }
 
-/** @param {{pipeline: Pipeline, spec: Spec, rate?: number}} props */
+/** @param {{pipeline: PipelineStatus, spec: PipelineSpec, rate?: number}} props */
 function KeyFigures({ pipeline, spec, rate }) {
   const { open, parked, done, cancelled, deadLettered, waiting, unclaimed, compensated, duplicates } = pipeline;
   return html`
@@ -69,7 +69,7 @@ function KeyFigures({ pipeline, spec, rate }) {
     <//>`;
 }
 
-/** @param {{pipeline: Pipeline}} props */
+/** @param {{pipeline: PipelineStatus}} props */
 function Charts({ pipeline }) {
   const series = useSeries(`Pipeline/${nameOf(pipeline)}`);
   const flow = [{ name: 'recordsIn', label: 'Started' }, { name: 'recordsOut', label: 'Done' }];
@@ -86,7 +86,7 @@ function Charts({ pipeline }) {
     </div>`;
 }
 
-/** @param {{pipeline: Pipeline, spec: Spec, stale: boolean}} props */
+/** @param {{pipeline: PipelineStatus, spec: PipelineSpec, stale: boolean}} props */
 function Contents({ pipeline, spec, stale }) {
   const [stage] = useParam('stage');
   const [tab, setTab] = useParam('tab', 'instances');

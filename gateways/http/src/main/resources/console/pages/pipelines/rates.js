@@ -1,5 +1,7 @@
 import { compact } from '../../kit/format.js';
 
+/** @import { PipelineStatus } from 'hadron-api' */
+
 /** @typedef {Map<string, number>} Rates a second, by stage; empty until there are two samples */
 
 /** Keys for started and done instances. No stage can have these names. */
@@ -10,7 +12,7 @@ const WINDOW_MS = 9000;
 
 /**
  * Returns a function that turns the counters of successive answers into rates.
- * @returns {(pipeline: import('./model.js').Pipeline) => Rates}
+ * @returns {(pipeline: PipelineStatus) => Rates}
  */
 export function rateMeter() {
   /** @type {{time: number, counters: Map<string, number>}[]} */

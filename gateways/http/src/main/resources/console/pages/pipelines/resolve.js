@@ -9,11 +9,14 @@ import { need } from '../../kit/rights.js';
 import { Text } from '../../kit/text.js';
 import { titleOf } from './orders.js';
 
-/** @import { Instance, OutputSpec, StageRun, StageSpec } from './model.js' */
+/**
+ * @import { InstanceHistory, InstanceStage } from 'hadron-api'
+ * @import { OutputSpec, StageSpec } from './model.js'
+ */
 
 const OUTCOMES = [{ value: 'done', label: 'It took effect' }, { value: 'rejected', label: 'It had no effect' }];
 
-/** @param {{stage: StageRun}} props */
+/** @param {{stage: InstanceStage}} props */
 export function UnknownOutcome({ stage: { name, index, uncertain, idempotencyKey } }) {
   return uncertain && html`
     <div>
@@ -69,7 +72,7 @@ function useOutputFields(outputs) {
   return { json, fields, invalid };
 }
 
-/** @param {{instance: Instance, stage: StageRun, declared?: StageSpec, label: string}} props */
+/** @param {{instance: InstanceHistory, stage: InstanceStage, declared?: StageSpec, label: string}} props */
 export function Resolve({ instance, stage, declared, label }) {
   const { pipeline, id } = instance;
   const { name, items } = stage;

@@ -8,9 +8,12 @@ import { Text } from '../../kit/text.js';
 import { conditionOf, continuesOnTimeout, stageIn, waitText } from './flow.js';
 import { Badge, nameOf, stageState } from './model.js';
 
-/** @import { OutputSpec, Pipeline, Spec, Stage } from './model.js' */
+/**
+ * @import { PipelineSpec, PipelineStatus, StageFigures } from 'hadron-api'
+ * @import { OutputSpec } from './model.js'
+ */
 
-/** @param {Stage} stage */
+/** @param {StageFigures} stage */
 export const workerNames = (stage) => html`
   <span class="pipeline-list">${stage.workers.map((name) => html`<${Text} value=${name} />`)}</span>`;
 
@@ -20,7 +23,7 @@ export function WorkCommand({ pipeline, stage }) {
   return html`<${Command} text=${commandLine(words)} />`;
 }
 
-/** @param {OutputSpec} output @param {Pipeline} pipeline */
+/** @param {OutputSpec} output @param {PipelineStatus} pipeline */
 function outputLine({ name, namespace, stream, optional, many }, pipeline) {
   const traits = [optional && 'optional', many && 'a list', !stream && 'no stream'].filter(Boolean).join(', ');
   const link = objectHref('Stream', `${namespace ?? pipeline.namespace}/${stream}`);
@@ -29,7 +32,7 @@ function outputLine({ name, namespace, stream, optional, many }, pipeline) {
 
 /**
  * The settings and workers of the selected stage.
- * @param {{pipeline: Pipeline, spec: Spec, name: string}} props
+ * @param {{pipeline: PipelineStatus, spec: PipelineSpec, name: string}} props
  */
 export function StageDetails({ pipeline, spec, name }) {
   const stage = pipeline.stages.find((each) => each.name === name);
@@ -70,14 +73,14 @@ export function StageDetails({ pipeline, spec, name }) {
 
 /**
  * @param {string} title
- * @param {(stage: Stage) => number} value
- * @returns {import('../../kit/table.js').Column<Stage>}
+ * @param {(stage: StageFigures) => number} value
+ * @returns {import('../../kit/table.js').Column<StageFigures>}
  */
 const figure = (title, value) => ({ title, numeric: true, width: 92, cell: (row) => count(value(row)), sort: value });
 
-/** @param {{pipeline: Pipeline}} props */
+/** @param {{pipeline: PipelineStatus}} props */
 export function StageTable({ pipeline }) {
-  /** @type {import('../../kit/table.js').Column<Stage>[]} */
+  /** @type {import('../../kit/table.js').Column<StageFigures>[]} */
   const columns = [
     { title: 'Stage', cell: (row) => row.name, sort: (row) => row.name },
     { title: 'State', width: 130, cell: (row) => html`<${Badge} state=${stageState(row, pipeline)} />` },
@@ -93,8 +96,8 @@ export function StageTable({ pipeline }) {
   ];
   return html`
     <${Table} label="Stages" columns=${columns} rows=${pipeline.stages}
-      rowKey=${(/** @type {Stage} */ row) => row.name}
-      onOpen=${(/** @type {Stage} */ row) => selectStage(row.name)} />`;
+      rowKey=${(/** @type {StageFigures} */ row) => row.name}
+      onOpen=${(/** @type {StageFigures} */ row) => selectStage(row.name)} />`;
 }
 
 /** @param {string} stage '' = none */

@@ -8,8 +8,8 @@ import { timeAxis } from './axis.js';
 import { answeredAt, awaited, Badge, lookOf } from './model.js';
 
 /**
+ * @import { InstanceHistory, InstanceStage, InstanceStep } from 'hadron-api'
  * @import { Span } from './axis.js'
- * @import { Instance, StageRun, Step } from './model.js'
  * @typedef {Span & {state: string, label: string, text: string, foldable?: boolean}} Bar
  */
 
@@ -17,7 +17,7 @@ const PENDING_LANES = 4;
 const ENDED = ['DONE', 'SKIPPED', 'FAILED', 'STOPPED'];
 
 /**
- * @param {StageRun} stage
+ * @param {InstanceStage} stage
  * @param {number} attempt
  * @param {number | null} [index] of the item
  * @returns {string[]} the short name of a bar, and the long one
@@ -28,7 +28,7 @@ function namesOf(stage, attempt, index = null) {
   return stage.items === null ? [`#${attempt}`, `Attempt ${attempt}`] : ['item', 'An item'];
 }
 
-/** @param {Step} step @param {StageRun} stage @returns {Bar} */
+/** @param {InstanceStep} step @param {InstanceStage} stage @returns {Bar} */
 function endedBar(step, stage) {
   const { at, kind, attempt, index, tookMs, who, text } = step;
   const [label, name] = namesOf(stage, attempt, index);
@@ -44,8 +44,8 @@ function endedBar(step, stage) {
 
 /**
  * Returns a bar for each attempt that has ended, runs, or is due later.
- * @param {Instance} instance
- * @param {StageRun} stage
+ * @param {InstanceHistory} instance
+ * @param {InstanceStage} stage
  * @returns {Bar[]}
  */
 function attemptsOf(instance, stage) {
@@ -67,8 +67,8 @@ function attemptsOf(instance, stage) {
 }
 
 /**
- * @param {Instance} instance
- * @param {StageRun} stage
+ * @param {InstanceHistory} instance
+ * @param {InstanceStage} stage
  * @param {number} end
  * @returns {Span[]}
  */
@@ -83,7 +83,7 @@ function parkedSpans({ timeline }, stage, end) {
   });
 }
 
-/** @param {Instance} instance @param {StageRun} stage one without bars */
+/** @param {InstanceHistory} instance @param {InstanceStage} stage one without bars */
 function noteOf({ ended }, stage) {
   const { state, at, detail, waitsFor } = stage;
   if (detail || ended) return detail;
@@ -91,13 +91,13 @@ function noteOf({ ended }, stage) {
   return waitsFor.length > 0 && `waits for ${waitsFor.join(', ')}`;
 }
 
-/** @param {{instance: Instance, stage: StageRun}} props */
+/** @param {{instance: InstanceHistory, stage: InstanceStage}} props */
 function StageBadge({ instance: { state, ended, timeline }, stage }) {
   if (state === 'DEAD_LETTERED' && timeline.at(-1)?.stage === stage.name) return html`<${Badge} state="FAILED" />`;
   return html`<${Badge} state=${stage.state}>${ended && !ENDED.includes(stage.state) && 'Not done'}<//>`;
 }
 
-/** @param {{instance: Instance}} props */
+/** @param {{instance: InstanceHistory}} props */
 export function Timeline({ instance }) {
   useZone();
   const end = instance.ended ? Date.parse(instance.ended) : answeredAt(instance);
@@ -116,7 +116,7 @@ export function Timeline({ instance }) {
     width: to && `${100 * (axis.place(to) - axis.place(from))}%`,
   });
 
-  /** @param {{stage: StageRun, bars: Bar[]}} lane */
+  /** @param {{stage: InstanceStage, bars: Bar[]}} lane */
   const drawLane = ({ stage, bars }) => html`
     <div key=${stage.name} class="timeline-lane" role="group" aria-label=${stage.name}>
       <span class="row">

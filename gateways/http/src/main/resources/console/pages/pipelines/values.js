@@ -16,22 +16,20 @@ import { KeyOf } from '../messages/message.js';
 import { ownerOf } from './flow.js';
 
 /**
- * @import { Instance, StageRun } from './model.js'
- * @typedef {{name: string, index?: number | null, record?: import('../messages/message.js').Contents, bytes: number,
- *   cut?: boolean, missing?: string}} Value
- * @typedef {import('../../kit/poll.js').Loaded<{values: Value[]}>} LoadedValues
+ * @import { InstanceHistory, InstanceStage, InstanceValue } from 'hadron-api'
+ * @typedef {import('../../kit/poll.js').Loaded<Required<InstanceHistory>>} LoadedValues
  */
 
 export const ROOT = 'root';
 const FEW = 5;
 const MORE = 200;
 
-/** @param {Value} value */
+/** @param {InstanceValue} value */
 const labelOf = ({ name, index }) => (index == null ? name : `${name}[${index}]`);
 
 /**
  * Values can be megabytes, so they are read again only when the instance has moved on.
- * @param {Instance | undefined} instance undefined = read nothing
+ * @param {InstanceHistory | undefined} instance undefined = read nothing
  * @returns {LoadedValues}
  */
 export function useValues(instance) {
@@ -48,7 +46,7 @@ export function useValues(instance) {
   return loaded;
 }
 
-/** @param {{value: Value, title?: string}} props */
+/** @param {{value: InstanceValue, title?: string}} props */
 export function ValueBody({ value, title }) {
   const { record, cut, missing = '' } = value;
   if (!record) return html`<p class="muted"><${Text} value=${sentence(missing)} /></p>`;
@@ -57,7 +55,7 @@ export function ValueBody({ value, title }) {
     <${ValueView} value=${record.value} encoding=${record.valueEncoding} name=${labelOf(value)} title=${title} />`;
 }
 
-/** @param {{value: Value, onClose: () => void}} props */
+/** @param {{value: InstanceValue, onClose: () => void}} props */
 function ValueDrawer({ value, onClose }) {
   const { record } = value;
   return html`
@@ -69,7 +67,7 @@ function ValueDrawer({ value, onClose }) {
     <//>`;
 }
 
-/** @param {Value} value */
+/** @param {InstanceValue} value */
 function valueLine(value) {
   const { record, missing } = value;
   const name = html`<span class="step-value-name truncate">${labelOf(value)} </span>`;
@@ -80,7 +78,7 @@ function valueLine(value) {
     </a>`;
 }
 
-/** @param {{records: Value[]}} props those of one name, which may be a long list */
+/** @param {{records: InstanceValue[]}} props those of one name, which may be a long list */
 function Records({ records }) {
   const [shown, setShown] = useState(FEW);
   return html`
@@ -89,11 +87,11 @@ function Records({ records }) {
       <${Button} small kind="ghost" onClick=${() => setShown(shown + MORE)}>Show more of ${count(records.length)}<//>`}`;
 }
 
-/** @param {StageRun} stage */
+/** @param {InstanceStage} stage */
 const hasBegun = ({ state, attempts, itemsDone }) =>
   attempts + itemsDone > 0 || !['PENDING', 'SKIPPED', 'STOPPED'].includes(state);
 
-/** @param {{instance: Instance, values: Value[]}} props */
+/** @param {{instance: InstanceHistory, values: InstanceValue[]}} props */
 function Steps({ instance: { stages }, values }) {
   const byName = Map.groupBy(values, ({ name }) => name);
   const emptyLists = stages.flatMap((stage) =>
@@ -102,7 +100,7 @@ function Steps({ instance: { stages }, values }) {
   const lacking = (/** @type {string} */ name) =>
     [{ name, missing: emptyLists.includes(name) ? 'an empty list' : 'absent' }];
 
-  /** @param {string} title @param {StageRun} stage @param {string[]} names */
+  /** @param {string} title @param {InstanceStage} stage @param {string[]} names */
   const side = (title, stage, names) => html`
     <div role="group" aria-label="${title} of ${stage.name}">
       <span class="label">${title}</span>
@@ -124,7 +122,7 @@ function Steps({ instance: { stages }, values }) {
     </div>`);
 }
 
-/** @param {{instance: Instance, loaded: LoadedValues}} props */
+/** @param {{instance: InstanceHistory, loaded: LoadedValues}} props */
 export function StepValues({ instance, loaded }) {
   const [chosen, choose] = useParam('value');
   const values = loaded.data?.values;

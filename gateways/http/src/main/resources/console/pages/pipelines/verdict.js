@@ -15,9 +15,9 @@ import { Resolve, UnknownOutcome } from './resolve.js';
 import { WorkCommand } from './stages.js';
 
 /**
+ * @import { InstanceHistory, InstanceStage, PipelineSpec, PipelineStatus } from 'hadron-api'
  * @import { Children } from '../../kit/html.js'
- * @import { Instance, Pipeline, Spec, StageRun } from './model.js'
- * @typedef {{instance: Instance, pipeline?: Pipeline, spec?: Spec,
+ * @typedef {{instance: InstanceHistory, pipeline?: PipelineStatus, spec?: PipelineSpec,
  *   root?: import('../messages/message.js').Contents}} Props
  */
 
@@ -26,7 +26,7 @@ const REPEATS = new Map([['RETRIED', 'The retry'], ['RERUN', 'The rerun'], ['RED
 
 /**
  * Counts on the broker's clock, from the arrival of the answer.
- * @param {{instance: Instance, until: string}} props
+ * @param {{instance: InstanceHistory, until: string}} props
  */
 function Countdown({ instance, until }) {
   useNow(500);
@@ -39,7 +39,7 @@ function Countdown({ instance, until }) {
 /** @param {string} text */
 const reason = (text) => text && html`<div><${Text} mono multiline value=${text} max=${1000} /></div>`;
 
-/** @param {Instance} instance @param {StageRun} stage */
+/** @param {InstanceHistory} instance @param {InstanceStage} stage */
 function lastReason({ timeline }, stage) {
   const failures = timeline.filter((step) => step.stage === stage.name && FAILURES.includes(step.kind));
   // The other items of a list may have failed after the one that was given up.
@@ -47,7 +47,7 @@ function lastReason({ timeline }, stage) {
   return reason(last?.text || failures.at(-2)?.text || '');
 }
 
-/** @param {StageRun} stage */
+/** @param {InstanceStage} stage */
 function progress({ name, state, items, itemsDone, itemsGivenUp }) {
   return items !== null && state !== 'DONE' && html`
     <div>
@@ -56,21 +56,21 @@ function progress({ name, state, items, itemsDone, itemsGivenUp }) {
     </div>`;
 }
 
-/** @param {Instance} instance @param {StageRun} stage */
+/** @param {InstanceHistory} instance @param {InstanceStage} stage */
 function failure(instance, stage) {
   return stage.state === 'FAILED' && html`
     <div>The stage ${stage.name} was given up.</div>
     ${lastReason(instance, stage)}`;
 }
 
-/** @param {Props} props @param {StageRun} stage a waiting one */
+/** @param {Props} props @param {InstanceStage} stage a waiting one */
 function atTimeLimit({ instance, pipeline, spec }, stage) {
   // The document says nothing about an instance of an earlier revision.
   if (stage.awaits.length === 0 || !spec || instance.revision !== pipeline?.revision) return 'ends';
   return continuesOnTimeout(stageIn(spec, stage.name)) ? 'goes on without it' : 'gives up';
 }
 
-/** @param {Props} props @param {StageRun} stage */
+/** @param {Props} props @param {InstanceStage} stage */
 function activity(props, stage) {
   const { instance, pipeline } = props;
   const { name, state, attempts, at, worker, items } = stage;
@@ -96,14 +96,14 @@ function activity(props, stage) {
     <${WorkCommand} pipeline=${instance.pipeline} stage=${name} />`;
 }
 
-/** @param {Instance} instance */
+/** @param {InstanceHistory} instance */
 function cancellation({ timeline }) {
   const order = timeline.findLast(({ kind, who }) => who && ['CANCELLED', 'COMPENSATING'].includes(kind));
   return html`Cancelled by <${Text} value=${order?.who} />${order?.kind === 'COMPENSATING' && ', with compensation'}`;
 }
 
 /**
- * @param {Instance} instance
+ * @param {InstanceHistory} instance
  * @param {string} state
  * @param {number} [revision] of the pipeline
  * @returns {{title: Children, body?: Children, action?: Children}}

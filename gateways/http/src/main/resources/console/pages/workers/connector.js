@@ -15,17 +15,11 @@ import { Table } from '../../kit/table.js';
 import { Ago } from '../../kit/time.js';
 import { badge, Cause, stateColumn, textCell, workerLinks } from './parts.js';
 
-/**
- * @typedef {{id: string, state: string} & Record<'worker' | 'checkpoint' | 'error', string | null>} Task
- * @typedef {import('./parts.js').Status & {tasks: Task[], counters: Record<string, number>}
- *   & {lagMs?: number, lagError?: string}
- *   & Record<'records' | 'lag' | 'parked' | 'skipped' | 'throttledMs', number>
- *   & Record<'source' | 'sink' | 'stage' | 'input' | 'output' | 'lastProgress', string | null>} Connector
- */
+/** @import { ConnectorRow, ConnectorTask } from 'hadron-api' */
 
 const WITHOUT_POSITION = ['tcp', 'udp', 'outbox', 'sqs', 'rabbitmq'];
 
-/** @type {import('../../kit/table.js').Column<Task>[]} */
+/** @type {import('../../kit/table.js').Column<ConnectorTask>[]} */
 const TASKS = [
   { title: 'Task', width: 208, mono: true, cell: (task) => textCell(task.id) },
   stateColumn(),
@@ -37,6 +31,7 @@ const TASKS = [
 /** @param {{namespace: string, name: string}} props */
 export default function ConnectorPage({ namespace, name }) {
   const loaded = useReport(path`/connectors/${namespace}/${name}`);
+  /** @type {ConnectorRow | undefined} */
   const connector = loaded.data?.json;
   const header = connector && {
     state: badge(connector),
@@ -54,14 +49,14 @@ export default function ConnectorPage({ namespace, name }) {
     <//>`;
 }
 
-/** @param {Connector} connector */
+/** @param {ConnectorRow} connector */
 function flow({ namespace, source, sink, stage, input, output }) {
   if (stage) return html`Handles <a href=${objectHref('Pipeline', `${namespace}/${stage.split('/')[0]}`)}>${stage}</a>`;
   const stream = html`<a href=${objectHref('Stream', `${namespace}/${input ?? output}`)}>${input ?? output}</a>`;
   return html`${source ?? stream} → ${sink ?? stream}`;
 }
 
-/** @param {Connector} props */
+/** @param {ConnectorRow} props */
 function Details({ source, records, lag, parked, skipped, throttledMs, lastProgress, note, counters, tasks, ...more }) {
   const facts = [
     ...(note ? [['Note', textCell(note)]] : []),
@@ -79,11 +74,11 @@ function Details({ source, records, lag, parked, skipped, throttledMs, lastProgr
       <${Figure} label="Throttled" value=${duration(throttledMs)} hint="by rate limits" />
     <//>
     ${tasks.length > 0 && html`
-      <${Table} label="Tasks" columns=${TASKS} rows=${tasks} rowKey=${(/** @type {Task} */ task) => task.id} />`}
+      <${Table} label="Tasks" columns=${TASKS} rows=${tasks} rowKey=${(/** @type {ConnectorTask} */ task) => task.id} />`}
     ${facts.length > 0 && html`<${Card} title="Reported"><${Facts} items=${facts} /><//>`}`;
 }
 
-/** @param {{connector: Connector}} props */
+/** @param {{connector: ConnectorRow}} props */
 function Orders({ connector }) {
   const [to, setTo] = useState('first');
   const [deadLetter, setDeadLetter] = useState('');

@@ -4,7 +4,9 @@ import { countColumn } from '../../kit/lists.js';
 import { href } from '../../kit/router.js';
 import { WorkList } from './parts.js';
 
-/** @type {import('../../kit/table.js').Column<import('./connector.js').Connector>[]} */
+/** @import { ConnectorRow } from 'hadron-api' */
+
+/** @type {import('../../kit/table.js').Column<ConnectorRow>[]} */
 const COLUMNS = [
   { title: 'Flow', width: 176, optional: true,
     cell: (row) => row.stage ?? `${row.source ?? row.input} → ${row.sink ?? row.output}` },

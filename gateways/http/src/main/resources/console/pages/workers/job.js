@@ -14,17 +14,13 @@ import { Time, useNow } from '../../kit/time.js';
 import { ValueView } from '../../kit/value-view.js';
 import { badge, Cause, textCell, workerLinks } from './parts.js';
 
-/**
- * @typedef {import('./parts.js').Status & {id: number, run: string, source: string, createdAt: string,
- *   endedAt: string | null, resultBytes: number | null,
- *   tasks: Record<'total' | 'open' | 'running' | 'done', number>}} Job
- */
+/** @import { JobRow } from 'hadron-api' */
 
 const LARGEST_SHOWN = 4 * 1024 * 1024;
 
 /** @param {{namespace: string, name: string}} props */
 export default function JobPage({ namespace, name }) {
-  /** @type {import('../../kit/poll.js').Loaded<Job>} */
+  /** @type {import('../../kit/poll.js').Loaded<JobRow>} */
   const loaded = usePoll(path`/jobs/${namespace}/${name}`);
   const job = loaded.data;
   const target = fullName({ namespace, name });
@@ -49,7 +45,7 @@ export default function JobPage({ namespace, name }) {
     <//>`;
 }
 
-/** @param {{job: Job}} props */
+/** @param {{job: JobRow}} props */
 function Counts({ job }) {
   const { total, open, running, done } = job.tasks;
   const now = useNow();
@@ -65,7 +61,7 @@ function Counts({ job }) {
     ${job.note && html`<p class="muted">${textCell(job.note)}</p>`}`;
 }
 
-/** @param {{job: Job}} props */
+/** @param {{job: JobRow}} props */
 function Result({ job }) {
   const target = fullName(job);
   const fits = Number(job.resultBytes) <= LARGEST_SHOWN;

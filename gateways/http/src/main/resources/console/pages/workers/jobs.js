@@ -8,7 +8,9 @@ import { go, useNamespace } from '../../kit/router.js';
 import { Ago } from '../../kit/time.js';
 import { WorkList } from './parts.js';
 
-/** @type {import('../../kit/table.js').Column<import('./job.js').Job>[]} */
+/** @import { JobRow } from 'hadron-api' */
+
+/** @type {import('../../kit/table.js').Column<JobRow>[]} */
 const COLUMNS = [
   { title: 'Code', width: 144, optional: true, cell: (job) => job.run.split('@')[0] },
   { title: 'Tasks done', width: 136, numeric: true,

@@ -10,9 +10,9 @@ import { Table } from '../../kit/table.js';
 import { Text, visible } from '../../kit/text.js';
 
 /**
+ * @import { ConnectorRow, JobRow } from 'hadron-api'
  * @import { Children } from '../../kit/html.js'
- * @typedef {{namespace: string, name: string, state: string, workers: string[], error: string | null,
- *   waitsFor: string | null, note: string | null}} Status
+ * @typedef {ConnectorRow | JobRow} Status
  */
 
 /** @type {Record<string, import('../../kit/state.js').Tone | undefined>} */

@@ -10,8 +10,8 @@ import { Badge, stageState } from '../pipelines/model.js';
 import { workerNames } from '../pipelines/stages.js';
 
 /**
- * @import { Pipeline, Stage } from '../pipelines/model.js'
- * @typedef {Stage & {pipeline: Pipeline}} Row
+ * @import { PipelineStatus, StageFigures } from 'hadron-api'
+ * @typedef {StageFigures & {pipeline: PipelineStatus}} Row
  */
 
 /** @param {Row} row */
@@ -36,7 +36,7 @@ const COLUMNS = [
 
 /** @param {{namespace: string}} props */
 export function StageWorkers({ namespace }) {
-  /** @type {import('../../kit/poll.js').Loaded<Pipeline[]>} */
+  /** @type {import('../../kit/poll.js').Loaded<PipelineStatus[]>} */
   const { data, error } = usePoll('/pipelines', { namespace });
   const rows = data?.flatMap((pipeline) =>
     pipeline.stages.filter(({ wait }) => !wait).map((stage) => ({ ...stage, pipeline })));

@@ -14,25 +14,21 @@ import { badge, stateColumn, textCell } from './parts.js';
 import { StageWorkers } from './stage-workers.js';
 
 /**
+ * @import { PluginRow, WorkerRow } from 'hadron-api'
  * @import { Column } from '../../kit/table.js'
- * @typedef {{namespace: string, name: string, state: string, instance: string, labels: Record<string, string>,
- *   slots: number, running: number, draining: boolean, stopped: boolean, startedAt: string, silentMs: number,
- *   work: {kind: string, name: string, state: string, running: number, error: string | null}[]}} Worker
- * @typedef {{namespace: string, name: string, form: string, sha256: string | null, size: number, types: string[],
- *   versions: unknown[]}} Plugin
  */
 
-/** @param {Worker} worker */
+/** @param {WorkerRow} worker */
 const stateOf = ({ state, stopped, draining }) =>
   badge({ state: (stopped && 'STOPPED') || (draining && 'DRAINING') || state });
 
-/** @param {Worker} worker */
+/** @param {WorkerRow} worker */
 const labelsOf = ({ labels }) => textCell(Object.entries(labels).map((label) => label.join('=')).join(', '));
 
-/** @param {Plugin} plugin */
+/** @param {PluginRow} plugin */
 const documentOf = (plugin) => objectHref('Plugin', fullName(plugin));
 
-/** @type {Column<Worker>[]} */
+/** @type {Column<WorkerRow>[]} */
 const WORKERS = [
   { title: 'Worker', sort: fullName,
     cell: (row) => html`<${NameLink} of=${row} href=${hrefWith({ worker: fullName(row) })} />` },
@@ -42,7 +38,7 @@ const WORKERS = [
   { title: 'Last report', width: 120, numeric: true, cell: (row) => `${duration(row.silentMs)} ago` },
 ];
 
-/** @type {Column<Plugin>[]} */
+/** @type {Column<PluginRow>[]} */
 const PLUGINS = [
   { title: 'Plugin', cell: (row) => html`<${NameLink} of=${row} href=${documentOf(row)} />` },
   { title: 'SHA-256', width: 128, mono: true, cell: (row) => row.sha256?.slice(0, 12) },
@@ -51,7 +47,7 @@ const PLUGINS = [
   { title: 'Size', width: 120, numeric: true, cell: (row) => bytes(row.size) },
 ];
 
-/** @param {Worker} worker */
+/** @param {WorkerRow} worker */
 function details(worker) {
   return html`
     <${Facts} items=${[
@@ -76,8 +72,9 @@ function details(worker) {
 export default function Workers() {
   const namespace = useNamespace();
   const [chosen, choose] = useParam('worker');
-  /** @type {import('../../kit/poll.js').Loaded<Worker[]>} */
+  /** @type {import('../../kit/poll.js').Loaded<WorkerRow[]>} */
   const workers = usePoll('/workers', { namespace, since: '2m' });
+  /** @type {import('../../kit/poll.js').Loaded<PluginRow[]>} */
   const plugins = usePoll('/plugins', { namespace }, { everyMs: 10_000 });
   const shown = workers.data?.filter((worker) => fullName(worker) === chosen) ?? [];
   const scope = namespace && ['-n', namespace];
@@ -86,8 +83,8 @@ export default function Workers() {
       <${Section} title="Stages of pipelines"><${StageWorkers} namespace=${namespace} /><//>
       <${Section} title="Connectors and jobs">
         <${Table} label="Workers" columns=${WORKERS} rows=${workers.data} error=${workers.error}
-          rowKey=${(/** @type {Worker} */ row) => row.instance} selected=${shown[0]?.instance}
-          onOpen=${(/** @type {Worker} */ row) => choose(fullName(row))}
+          rowKey=${(/** @type {WorkerRow} */ row) => row.instance} selected=${shown[0]?.instance}
+          onOpen=${(/** @type {WorkerRow} */ row) => choose(fullName(row))}
           empty=${html`<${Empty} icon="cpu" text="No worker for connectors and jobs has reported in the last two minutes."
             command=${commandLine(['worker', 'run', scope, '--files', 'DIR'])} />`} />
       <//>
