@@ -1,9 +1,9 @@
 package io.hadron.cli.job;
 
 import io.hadron.cli.output.Progress;
-import io.hadron.cli.output.Table;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;

@@ -1,6 +1,6 @@
 package io.hadron.cli.pipeline;
 
-import io.hadron.cli.output.Table;
+import io.hadron.cli.table.Table;
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineInfo;
