@@ -1,8 +1,8 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.core.fields.GroupFields;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
@@ -22,11 +22,11 @@ final class ChosenMirrors {
     /** The kinds of local objects that a choice needs. */
     static final String KINDS = "Stream,Group,Pipeline,Schedule,Connector,Account,Plugin";
 
-    final SortedMap<String, ObjectNode> streams = new TreeMap<>();
-    final SortedMap<String, ObjectNode> groups = new TreeMap<>();
-    final SortedMap<String, ObjectNode> pipelines = new TreeMap<>();
-    final SortedMap<String, ObjectNode> schedules = new TreeMap<>();
-    final SortedMap<String, ObjectNode> connectors = new TreeMap<>();
+    final SortedMap<String, ComparedObject> streams = new TreeMap<>();
+    final SortedMap<String, ComparedObject> groups = new TreeMap<>();
+    final SortedMap<String, ComparedObject> pipelines = new TreeMap<>();
+    final SortedMap<String, ComparedObject> schedules = new TreeMap<>();
+    final SortedMap<String, ComparedObject> connectors = new TreeMap<>();
     final FollowingConnectors work = new FollowingConnectors();
     final Set<String> promotedBefore = new HashSet<>();
     private final Set<String> staying = new HashSet<>();
@@ -42,25 +42,25 @@ final class ChosenMirrors {
                 .forEach(info -> promotedBefore.add(MirrorDocuments.name(info.ref())));
         Set<String> named = new HashSet<>(order.streams());
 
-        for (ObjectNode object : ObjectJson.all(objects).toList()) {
-            JsonNode mirror = object.at("/spec/mirror");
-            existing.add(ref(object));
-            if (mirror.asBoolean() || (mirror.isObject() && kind(object).equals("Connector"))) {
-                followers(kind(object)).put(name(object), object);
-            } else if (mirror.path("link").asText().equals(order.link())
-                    && (named.isEmpty() || named.contains(name(object)))) {
-                streams.put(name(object), object);
-            } else if (mirror.isObject()) {
-                staying.add(name(object));
+        for (ComparedObject object : ComparedObject.all(objects)) {
+            existing.add(object.ref());
+            if (object.spec().is(GroupFields.MIRROR, true)
+                    || (object.document().isMirror() && object.kind().equals("Connector"))) {
+                followers(object.kind()).put(object.name(), object);
+            } else if (object.spec().text(StreamFields.MIRROR_LINK).equals(order.link())
+                    && (named.isEmpty() || named.contains(object.name()))) {
+                streams.put(object.name(), object);
+            } else if (object.document().isMirror()) {
+                staying.add(object.name());
             }
         }
         requireMirrors();
         pipelines
                 .values()
                 .forEach(pipeline ->
-                        outputs(pipeline).forEach(output -> checkTogether(pipeline, output)));
+                        pipeline.outputs().forEach(output -> checkTogether(pipeline, output)));
         for (var followers : List.of(groups, pipelines, schedules)) {
-            followers.values().removeIf(follower -> !streams.containsKey(streamOf(follower)));
+            followers.values().removeIf(follower -> !streams.containsKey(follower.stream()));
         }
         groups.values().forEach(this::checkLetters);
         chooseConnectors(objects);
@@ -68,7 +68,7 @@ final class ChosenMirrors {
 
     private void chooseConnectors(List<ObjectInfo> objects) {
         Map<String, String> inputs = new HashMap<>();
-        pipelines.forEach((name, pipeline) -> inputs.put(name, streamOf(pipeline)));
+        pipelines.forEach((name, pipeline) -> inputs.put(name, pipeline.stream()));
         for (ObjectInfo object : objects) {
             String name = MirrorDocuments.name(object.ref());
             if (object.ref().kind().equals("Connector")
@@ -84,7 +84,7 @@ final class ChosenMirrors {
         return Stream.concat(streams.keySet().stream(), work.mirrors()).toList();
     }
 
-    SortedMap<String, ObjectNode> followers(String kind) {
+    SortedMap<String, ComparedObject> followers(String kind) {
         return switch (kind) {
             case "Pipeline" -> pipelines;
             case "Schedule" -> schedules;
@@ -94,18 +94,18 @@ final class ChosenMirrors {
     }
 
     /** Returns true if this cluster has an object of that kind and name. */
-    boolean hasNamesake(ObjectNode object) {
-        return existing.contains(ref(object));
+    boolean hasNamesake(ComparedObject object) {
+        return existing.contains(object.ref());
     }
 
     /** Refuses to promote only one of a pipeline's input and its mirrored output. */
-    void checkTogether(ObjectNode pipeline, String output) {
-        String input = streamOf(pipeline);
+    void checkTogether(ComparedObject pipeline, String output) {
+        String input = pipeline.stream();
         boolean promoted = streams.containsKey(input);
         if (promoted ? staying.contains(output) : streams.containsKey(output)) {
             throw new OperationFailure(
                     FailureKind.CONFLICT,
-                    ref(pipeline) + " would be separated from its output " + output,
+                    pipeline.ref() + " would be separated from its output " + output,
                     "promote " + (promoted ? output : input) + " too");
         }
     }
@@ -133,44 +133,16 @@ final class ChosenMirrors {
     }
 
     /** The cluster checks this too, but not in a dry run. */
-    private void checkLetters(ObjectNode group) {
-        String letters = qualified(group, "/spec/deadLetter");
+    private void checkLetters(ComparedObject group) {
+        String letters = group.qualified(group.document().deadLetter());
         if (staying.contains(letters)) {
             throw new OperationFailure(
                     FailureKind.CONFLICT,
                     "the group "
-                            + name(group)
+                            + group.name()
                             + " would write its dead letters into the mirror "
                             + letters,
                     "promote " + letters + " too");
         }
-    }
-
-    static String kind(ObjectNode object) {
-        return object.path("kind").asText();
-    }
-
-    static String ref(ObjectNode object) {
-        return kind(object) + "/" + name(object);
-    }
-
-    static List<String> outputs(ObjectNode object) {
-        return MirrorDocuments.outputs(object.path("namespace").asText(), object.path("spec"))
-                .stream()
-                .map(MirrorDocuments::name)
-                .toList();
-    }
-
-    static String name(ObjectNode object) {
-        return qualified(object, "/name");
-    }
-
-    /** Returns the stream of a group or schedule, or the input of another object. */
-    static String streamOf(ObjectNode object) {
-        return qualified(object, object.path("spec").has("input") ? "/spec/input" : "/spec/stream");
-    }
-
-    private static String qualified(ObjectNode object, String path) {
-        return object.path("namespace").asText() + "/" + object.at(path).asText();
     }
 }

@@ -1,6 +1,5 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.internal.ClientTools;
@@ -49,7 +48,7 @@ public final class Promotion {
     private final Order order;
 
     private final ChosenMirrors chosen;
-    private final SortedMap<String, ObjectNode> mirrors;
+    private final SortedMap<String, ComparedObject> mirrors;
     private final Map<String, List<GroupInfo>> groupsIn = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private PromotionRisks risks = new PromotionRisks(List.of());
@@ -145,12 +144,7 @@ public final class Promotion {
 
     private List<PipelineRisks> judge(List<MirrorRow> first, List<MirrorRow> second) {
         return chosen.pipelines.values().stream()
-                .map(each ->
-                        new PipelineRisks(
-                                ChosenMirrors.name(each),
-                                ChosenMirrors.streamOf(each),
-                                first,
-                                second))
+                .map(each -> new PipelineRisks(each.name(), each.stream(), first, second))
                 .toList();
     }
 
@@ -167,8 +161,8 @@ public final class Promotion {
     }
 
     private void check(PipelineRisks pipeline) {
-        ObjectNode document = Objects.requireNonNull(chosen.pipelines.get(pipeline.name));
-        List<String> outputs = new ArrayList<>(ChosenMirrors.outputs(document));
+        ComparedObject document = Objects.requireNonNull(chosen.pipelines.get(pipeline.name));
+        List<String> outputs = new ArrayList<>(document.outputs());
         outputs.addAll(pipeline.otherOutputs());
         for (String output : outputs) {
             chosen.checkTogether(document, output);
@@ -292,9 +286,7 @@ public final class Promotion {
         mirrors.forEach((name, mirror) ->
                 checked.add(
                         new PromoteCalls.Checked(
-                                mirror.path("id").asLong(),
-                                mirror.path("revision").asLong(),
-                                risks.ends(name))));
+                                mirror.info().id(), mirror.info().revision(), risks.ends(name))));
         ClientTools.of(call.admin()).promotions().promote(checked, forced);
     }
 
@@ -317,13 +309,13 @@ public final class Promotion {
     private List<PromotionResult.Group> groupRisks() {
         List<PromotionResult.Group> groups = new ArrayList<>();
         chosen.groups.forEach((name, group) -> {
-            String stream = ChosenMirrors.streamOf(group);
+            String stream = group.stream();
             boolean fresh = risks.isSafe(stream);
             Long mayRepeat = fresh ? Long.valueOf(0) : unfinished(QualifiedName.parse(name));
             groups.add(new PromotionResult.Group(name, stream, fresh, mayRepeat));
         });
         mirrors.forEach((stream, mirror) -> {
-            if (mirror.at("/spec/mirror/kafkaGroups").asBoolean() && !risks.isSafe(stream)) {
+            if (mirror.followsKafkaGroups() && !risks.isSafe(stream)) {
                 groups.add(new PromotionResult.Group("kafka:*", stream, false, null));
             }
         });

@@ -1,21 +1,23 @@
 package io.hadron.operations.link;
 
-import static io.hadron.operations.link.ChosenMirrors.kind;
-import static io.hadron.operations.link.ChosenMirrors.name;
-import static io.hadron.operations.link.ChosenMirrors.ref;
-import static io.hadron.operations.link.ChosenMirrors.streamOf;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.core.fields.FieldPath;
+import io.hadron.core.fields.GroupFields;
+import io.hadron.core.fields.PipelineFields;
+import io.hadron.core.fields.RoleFields;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.operations.RenderedYaml;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.core.model.RoleSpec.ClusterRight;
+import io.hadron.core.model.RoleSpec.Verb;
+import io.hadron.ddl.SpecView;
+import io.hadron.ddl.WorkFields;
+import io.hadron.operations.DocumentViews;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,19 +28,19 @@ final class SourceDifferences {
     private static final int MAX_WARNINGS = 50;
 
     /** The settings that change the guarantees of a stream or group. */
-    private static final List<String> SETTINGS =
+    private static final List<FieldPath> SETTINGS =
             List.of(
-                    "type",
-                    "dedupe.ids",
-                    "retention.compact",
-                    "ordering",
-                    "onFailure",
-                    "maxInFlight",
-                    "deadLetter",
-                    "openTransactions");
+                    StreamFields.TYPE,
+                    StreamFields.IDS,
+                    StreamFields.COMPACT,
+                    GroupFields.ORDERING,
+                    GroupFields.ON_FAILURE,
+                    GroupFields.MAX_IN_FLIGHT,
+                    GroupFields.DEAD_LETTER,
+                    GroupFields.OPEN_TRANSACTIONS);
 
     private final ChosenMirrors chosen;
-    private final Map<String, List<ObjectNode>> bySource;
+    private final Map<String, List<ComparedObject>> bySource;
     private final Set<String> namespaces;
     private final List<String> warnings = new ArrayList<>();
 
@@ -48,7 +50,7 @@ final class SourceDifferences {
                 chosen.streams.values().stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        mirror -> mirror.at("/spec/mirror/stream").asText()));
+                                        mirror -> mirror.spec().text(StreamFields.MIRROR_STREAM)));
         this.namespaces =
                 bySource.keySet().stream()
                         .map(name -> QualifiedName.parse(name).namespace().value())
@@ -58,11 +60,11 @@ final class SourceDifferences {
     /** Each difference may be intended, so none prevents a promotion. */
     static List<String> of(ChosenMirrors chosen, LinkCalls.Survey atSource) {
         SourceDifferences found = new SourceDifferences(chosen);
-        List<ObjectNode> objects = ObjectJson.all(atSource.objects()).toList();
+        List<ComparedObject> objects = ComparedObject.all(atSource.objects());
         found.checkUnlisted(atSource);
         // The list is cut, and open instances matter most.
         objects.stream()
-                .sorted(Comparator.comparing(object -> !kind(object).equals("Pipeline")))
+                .sorted(Comparator.comparing(object -> !object.kind().equals("Pipeline")))
                 .forEach(found::check);
         if (chosen.isWholeLink()) {
             found.addUnmirrored(objects);
@@ -94,7 +96,7 @@ final class SourceDifferences {
                                         + ", so more may stay behind"));
         for (String stream : survey.kafkaStreams()) {
             if (bySource.getOrDefault(stream, List.of()).stream()
-                    .anyMatch(mirror -> !mirror.at("/spec/mirror/kafkaGroups").asBoolean())) {
+                    .anyMatch(mirror -> !mirror.followsKafkaGroups())) {
                 warnings.add(
                         "Kafka's groups read "
                                 + stream
@@ -104,25 +106,25 @@ final class SourceDifferences {
     }
 
     private static boolean showsAll(String role, String namespace) {
-        JsonNode spec = RenderedYaml.read(role).path("spec");
-        for (JsonNode rule : spec.path("allow")) {
-            String pattern = rule.path("namespace").asText();
+        SpecView spec = DocumentViews.of(role).spec();
+        for (SpecView rule : spec.items(RoleFields.ALLOW)) {
+            String pattern = rule.text(RoleFields.NAMESPACE);
             boolean applies =
                     pattern.endsWith("*")
                             ? namespace.startsWith(pattern.substring(0, pattern.length() - 1))
                             : pattern.equals(namespace);
             if (applies
-                    && Stream.of("view", "manage")
-                            .flatMap(verb -> rule.path(verb).valueStream())
-                            .anyMatch(name -> name.asText().equals("*"))) {
+                    && Stream.of(Verb.VIEW, Verb.MANAGE)
+                            .anyMatch(
+                                    verb -> rule.texts(RoleFields.patterns(verb)).contains("*"))) {
                 return true;
             }
         }
-        return !spec.path("cluster").asText("none").equals("none");
+        return !spec.is(RoleFields.CLUSTER, ClusterRight.NONE);
     }
 
-    private void check(ObjectNode object) {
-        switch (kind(object)) {
+    private void check(ComparedObject object) {
+        switch (object.kind()) {
             case "Stream" -> checkStream(object);
             case "Group" -> checkGroup(object);
             case "Pipeline" -> checkWorkflow(object, "with its open instances");
@@ -130,7 +132,7 @@ final class SourceDifferences {
             case "Connector" ->
                     checkWorkflow(
                             object,
-                            object.path("spec").has("sink")
+                            object.spec().has(WorkFields.SINK)
                                     ? "with its progress and parked records"
                                     : "with its progress");
             case "Job" -> staysBehind(object, "with its tasks and results");
@@ -142,35 +144,34 @@ final class SourceDifferences {
         }
     }
 
-    private void checkWorkflow(ObjectNode original, String state) {
-        ObjectNode follower = chosen.followers(kind(original)).get(name(original));
+    private void checkWorkflow(ComparedObject original, String state) {
+        ComparedObject follower = chosen.followers(original.kind()).get(original.name());
         String command =
                 "link mirror "
-                        + (kind(original).equals("Connector") ? "--connectors" : "--pipelines");
+                        + (original.kind().equals("Connector") ? "--connectors" : "--pipelines");
         if (follower == null) {
             staysBehind(original, state + ": " + command + " follows it");
             return;
         }
-        JsonNode followed = follower.at("/spec/mirror/id");
-        if (!followed.isMissingNode() && followed.asLong() != original.path("id").asLong()) {
+        String followed = follower.spec().text(WorkFields.MIRROR_ID);
+        if (!followed.isEmpty() && !followed.equals(Long.toString(original.info().id()))) {
             warnings.add(
-                    ref(follower)
+                    follower.ref()
                             + " was reset or replaced at the source: "
                             + command
                             + " --allow-data-loss follows the new one");
             return;
         }
-        Set<String> fields = new TreeSet<>();
-        original.path("spec").fieldNames().forEachRemaining(fields::add);
-        follower.path("spec").fieldNames().forEachRemaining(fields::add);
+        Map<String, Object> there = original.spec().fields();
+        Map<String, Object> here = follower.spec().fields();
+        Set<String> fields = new TreeSet<>(there.keySet());
+        fields.addAll(here.keySet());
         fields.removeIf(field ->
-                field.equals("mirror")
-                        || original.path("spec")
-                                .path(field)
-                                .equals(follower.path("spec").path(field)));
+                field.equals(PipelineFields.MIRROR.name())
+                        || Objects.equals(there.get(field), here.get(field)));
         if (!fields.isEmpty()) {
             warnings.add(
-                    ref(follower)
+                    follower.ref()
                             + " differs from the source's document in "
                             + String.join(", ", fields)
                             + ": "
@@ -179,47 +180,47 @@ final class SourceDifferences {
         }
     }
 
-    private void staysBehind(ObjectNode object, String how) {
-        String namespace = object.path("namespace").asText();
+    private void staysBehind(ComparedObject object, String how) {
+        String namespace = object.namespace();
         boolean usesMirror =
-                bySource.containsKey(streamOf(object))
+                bySource.containsKey(object.stream())
                         || bySource.containsKey(
-                                namespace + "/" + object.at("/spec/output").asText())
-                        || ChosenMirrors.outputs(object).stream().anyMatch(bySource::containsKey);
+                                namespace + "/" + object.spec().text(WorkFields.OUTPUT))
+                        || object.outputs().stream().anyMatch(bySource::containsKey);
         // With links both ways, the source's object may be the copy of one here.
         boolean isHere =
                 chosen.hasNamesake(object)
-                        && (object.path("spec").has("mirror")
-                                || chosen.promotedBefore.contains(streamOf(object)));
+                        && (object.document().isMirror()
+                                || chosen.promotedBefore.contains(object.stream()));
         if (usesMirror || (chosen.isWholeLink() && namespaces.contains(namespace) && !isHere)) {
-            warnings.add("the source's " + ref(object) + " stays behind " + how);
+            warnings.add("the source's " + object.ref() + " stays behind " + how);
         }
     }
 
-    private void checkStream(ObjectNode stream) {
-        for (ObjectNode mirror : bySource.getOrDefault(name(stream), List.of())) {
+    private void checkStream(ComparedObject stream) {
+        for (ComparedObject mirror : bySource.getOrDefault(stream.name(), List.of())) {
             compare(stream, mirror);
-            ShorterLimits.of(stream.path("spec"), mirror.path("spec"))
-                    .forEach(text -> warnings.add(ref(mirror) + ": " + text));
-            if (stream.path("spec").has("mirror")) {
+            ShorterLimits.of(stream.spec(), mirror.spec())
+                    .forEach(text -> warnings.add(mirror.ref() + ": " + text));
+            if (stream.document().isMirror()) {
                 warnings.add(
                         "the source of "
-                                + name(mirror)
+                                + mirror.name()
                                 + " is a mirror too, and its own lag is not checked");
             }
         }
     }
 
-    private void checkGroup(ObjectNode group) {
-        String name = group.path("name").asText();
-        for (ObjectNode mirror : bySource.getOrDefault(streamOf(group), List.of())) {
-            ObjectNode follower = chosen.groups.get(mirror.path("namespace").asText() + "/" + name);
+    private void checkGroup(ComparedObject group) {
+        String name = group.info().ref().name();
+        for (ComparedObject mirror : bySource.getOrDefault(group.stream(), List.of())) {
+            ComparedObject follower = chosen.groups.get(mirror.namespace() + "/" + name);
             if (follower == null) {
                 warnings.add(
                         "the progress of the source's group "
                                 + name
                                 + " on "
-                                + streamOf(group)
+                                + group.stream()
                                 + " is not copied: no group follows it");
             } else {
                 compare(group, follower);
@@ -227,32 +228,32 @@ final class SourceDifferences {
         }
     }
 
-    private void compare(ObjectNode original, ObjectNode copy) {
-        for (String setting : SETTINGS) {
-            String path = "/spec/" + setting.replace('.', '/');
-            if (!original.at(path).equals(copy.at(path))) {
+    private void compare(ComparedObject original, ComparedObject copy) {
+        for (FieldPath setting : SETTINGS) {
+            String here = copy.spec().text(setting);
+            String there = original.spec().text(setting);
+            if (!here.equals(there)) {
                 warnings.add(
-                        "%s/%s: %s is %s here, but %s at the source"
+                        "%s: %s is %s here, but %s at the source"
                                 .formatted(
-                                        copy.path("kind").asText(),
-                                        name(copy),
-                                        setting,
-                                        copy.at(path).asText("unset"),
-                                        original.at(path).asText("unset")));
+                                        copy.ref(),
+                                        String.join(".", setting.path()),
+                                        here.isEmpty() ? "unset" : here,
+                                        there.isEmpty() ? "unset" : there));
             }
         }
     }
 
-    private void addUnmirrored(List<ObjectNode> objects) {
+    private void addUnmirrored(List<ComparedObject> objects) {
 
-        for (ObjectNode object : objects) {
-            if (kind(object).equals("Stream")
-                    && namespaces.contains(object.path("namespace").asText())
-                    && !Owned.isOwned(object.path("name").asText())
-                    && !object.path("spec").has("mirror")
-                    && !bySource.containsKey(name(object))
-                    && !chosen.promotedBefore.contains(name(object))) {
-                warnings.add("the source's stream " + name(object) + " has no mirror");
+        for (ComparedObject object : objects) {
+            if (object.kind().equals("Stream")
+                    && namespaces.contains(object.namespace())
+                    && !Owned.isOwned(object.info().ref().name())
+                    && !object.document().isMirror()
+                    && !bySource.containsKey(object.name())
+                    && !chosen.promotedBefore.contains(object.name())) {
+                warnings.add("the source's stream " + object.name() + " has no mirror");
             }
         }
     }

@@ -8,9 +8,9 @@ import io.hadron.client.admin.InstanceScope;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Call;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Report;
 import java.util.List;
 
@@ -113,11 +113,7 @@ public final class PipelineOperations {
     public static List<RecordInstance> instancesOf(Call call, ObjectRef stream, String id) {
         var _ = call.admin().metadata(List.of(stream.namespace() + "/" + stream.name()));
         return call.admin().get("Pipeline", stream.namespace(), "").stream()
-                .filter(object ->
-                        RenderedYaml.read(object.yaml())
-                                .at("/spec/input")
-                                .asText()
-                                .equals(stream.name()))
+                .filter(object -> DocumentViews.of(object).input().equals(stream.name()))
                 .map(object -> rowOrNone(call, stream.namespace() + "/" + object.ref().name(), id))
                 .toList();
     }

@@ -1,6 +1,5 @@
 package io.hadron.operations.pipeline;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
@@ -14,15 +13,17 @@ import io.hadron.client.admin.InstanceScope;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.core.fields.PipelineFields;
+import io.hadron.core.fields.StageFields;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.TypePattern;
+import io.hadron.ddl.SpecView;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Events;
 import io.hadron.operations.data.RecordJson;
@@ -57,7 +58,7 @@ public final class PipelineRun {
     private final Call call;
     private final String name;
     private final String input;
-    private final JsonNode spec;
+    private final SpecView spec;
     private final BooleanSupplier room;
     private final Set<String> toldWaits = new HashSet<>();
 
@@ -87,8 +88,8 @@ public final class PipelineRun {
                             ErrorCode.UNKNOWN_PIPELINE,
                             "there is no pipeline " + Names.quoted(name)));
         }
-        this.spec = RenderedYaml.read(found.getFirst().yaml()).path("spec");
-        this.input = name.substring(0, slash + 1) + spec.path("input").asText();
+        this.spec = DocumentViews.of(found.getFirst()).spec();
+        this.input = name.substring(0, slash + 1) + spec.text(PipelineFields.INPUT);
     }
 
     /**
@@ -135,9 +136,8 @@ public final class PipelineRun {
     private Event event(Trigger trigger, byte[] value) {
         String key = trigger.key();
         if (key == null
-                && spec.path("stages")
-                        .valueStream()
-                        .anyMatch(stage -> !stage.at("/await/types").isEmpty())) {
+                && spec.items(PipelineFields.STAGES).stream()
+                        .anyMatch(stage -> !stage.texts(StageFields.AWAIT_TYPES).isEmpty())) {
             call.say("warning: without --key, no event can end a wait of this instance");
         }
         Event event =
@@ -154,7 +154,7 @@ public final class PipelineRun {
 
     /** The choice among triggers is the caller's, since handlers may tell the types apart. */
     private @Nullable String type(@Nullable String given) {
-        List<String> triggers = Json.texts(spec.path("triggers"));
+        List<String> triggers = spec.texts(PipelineFields.TRIGGERS);
         if (triggers.isEmpty()
                 || (given != null
                         && triggers.stream()
@@ -338,7 +338,7 @@ public final class PipelineRun {
 
     private OperationFailure withoutInstance(String id, Trigger trigger) {
         String key = trigger.key();
-        boolean unique = key != null && spec.path("unique").asText().equals("key");
+        boolean unique = key != null && spec.is(PipelineFields.UNIQUE, true);
         InstanceInfo first = key != null && unique ? otherOf(key) : null;
         if (first != null) {
             return new OperationFailure(

@@ -56,7 +56,7 @@ public final class GivingUp {
                             + Draft.LABEL);
         }
         // The last step may have taken the label from all promoted streams.
-        if (staged.stream().noneMatch(ref -> cluster.document(ref).path("spec").has("mirror"))
+        if (staged.stream().noneMatch(ref -> cluster.view(ref).isMirror())
                 || staged.stream().anyMatch(cluster::isPromoted)) {
             throw new OperationFailure(
                     FailureKind.CONFLICT,

@@ -3,6 +3,7 @@ package io.hadron.operations.backup.restore;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
@@ -189,7 +190,7 @@ public final class Restore {
     }
 
     private static int replicas(Draft stream) {
-        return stream.document().at("/spec/replicas").asInt(DEFAULT_REPLICAS);
+        return stream.spec().find(StreamFields.REPLICAS).orElse(DEFAULT_REPLICAS);
     }
 
     private void complete(List<Draft> drafts, PointReader records, AttachmentReader pages) {
@@ -273,7 +274,7 @@ public final class Restore {
         return draft.hasState()
                 ? cluster.isStaged(draft.ref())
                 : !draft.branch().equals(Draft.Branch.NONE)
-                        && cluster.document(draft.ref()).equals(draft.document())
+                        && cluster.view(draft.ref()).equals(draft.view())
                         && cluster.get(draft.ref()).branch().isEmpty();
     }
 
@@ -319,7 +320,7 @@ public final class Restore {
     }
 
     private Dedupe.@Nullable IdKind ids(Draft stream) {
-        String kind = stream.document().at("/spec/dedupe/ids").asText();
+        String kind = stream.spec().text(StreamFields.IDS);
         return Stream.of(Dedupe.IdKind.values())
                 .filter(each -> point.hasState() && each.text().equals(kind))
                 .findAny()
