@@ -4,9 +4,8 @@ import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.fields.GroupFields;
 import io.hadron.core.fields.StreamFields;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.schema.ObjectFacts;
 import io.hadron.operations.work.Documents;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,8 +36,7 @@ final class ChosenMirrors {
     ChosenMirrors(Promotion.Order order, List<ObjectInfo> objects) {
         this.order = order;
         objects.stream()
-                .filter(info ->
-                        order.link().equals(Json.text(ObjectJson.facts(info), "promotedFrom")))
+                .filter(info -> order.link().equals(ObjectFacts.of(info).promotedFrom()))
                 .forEach(info -> promotedBefore.add(MirrorDocuments.name(info.ref())));
         Set<String> named = new HashSet<>(order.streams());
 

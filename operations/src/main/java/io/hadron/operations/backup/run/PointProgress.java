@@ -17,7 +17,7 @@ import io.hadron.operations.backup.format.Coverage;
 import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedProgress;
-import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.schema.ObjectFacts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,9 +128,7 @@ final class PointProgress {
                             paused.contains(ref)
                                     || pausedPipelines.contains(document.ref())
                                     || (ref.kind() == Kind.SCHEDULE
-                                            && ObjectJson.facts(document)
-                                                    .path("paused")
-                                                    .asBoolean()),
+                                            && ObjectFacts.of(document).paused()),
                             document.branch(),
                             document.branchRevision());
                 })
