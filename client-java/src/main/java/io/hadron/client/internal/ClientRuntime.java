@@ -24,7 +24,6 @@ import io.hadron.client.internal.cluster.Notices;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.consume.ReadRequest;
 import io.hadron.client.internal.consume.SubscriptionRequest;
-import io.hadron.client.internal.copy.Copies;
 import io.hadron.client.internal.net.Connector;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Transport;
@@ -168,11 +167,6 @@ public final class ClientRuntime implements HadronClient {
     public StageBuilder stage(String pipeline, String stage) {
         return new StageRequest(
                 lane(), StreamName.parse(pipeline), stage, this::topics, this::register);
-    }
-
-    /** For links, backups and restores. */
-    public static Copies copies(HadronClient client) {
-        return new Copies(((ClientRuntime) client).lane());
     }
 
     @Override

@@ -62,14 +62,6 @@ public final class AdminCalls implements Admin {
         this.cluster = new ClusterCalls(lane);
     }
 
-    PromoteCalls promotions() {
-        return new PromoteCalls(lane);
-    }
-
-    public LinkCalls links() {
-        return new LinkCalls(lane);
-    }
-
     public Lane lane() {
         return lane;
     }
@@ -77,10 +69,6 @@ public final class AdminCalls implements Admin {
     /** Returns the calls with another request timeout, on the same connections. */
     public Admin within(Duration timeout) {
         return new AdminCalls(lane.withRequestTimeout(timeout), publishers);
-    }
-
-    BackupCalls backups() {
-        return new BackupCalls(lane);
     }
 
     @Override

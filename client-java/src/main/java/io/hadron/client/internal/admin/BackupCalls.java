@@ -1,6 +1,5 @@
 package io.hadron.client.internal.admin;
 
-import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
@@ -45,10 +44,6 @@ public final class BackupCalls {
     public BackupCalls(Lane lane) {
         this.calls = new BlockingCalls(lane);
         this.lane = lane;
-    }
-
-    public static BackupCalls of(Admin admin) {
-        return ((AdminCalls) admin).backups();
     }
 
     /**

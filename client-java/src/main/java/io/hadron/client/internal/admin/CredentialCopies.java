@@ -1,7 +1,6 @@
 package io.hadron.client.internal.admin;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.AccessExportRequest;
@@ -23,10 +22,6 @@ public final class CredentialCopies {
     public record Installed(boolean user, String name, String leftOut) {}
 
     private final BlockingCalls calls;
-
-    public CredentialCopies(Admin admin) {
-        this(((AdminCalls) admin).lane());
-    }
 
     public CredentialCopies(Lane lane) {
         this.calls = new BlockingCalls(lane);

@@ -1,6 +1,5 @@
 package io.hadron.client.internal.admin;
 
-import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.proto.frame.Method;
@@ -22,10 +21,6 @@ public final class DiskCalls {
      * Returns the bytes that each node can still store. Leaves out the nodes that do not tell.
      * Blocks.
      */
-    public static Map<String, Long> room(Admin admin, List<String> nodes) {
-        return room(((AdminCalls) admin).lane(), nodes);
-    }
-
     public static Map<String, Long> room(Lane lane, List<String> nodes) {
         BlockingCalls calls = new BlockingCalls(lane);
         // The metadata have the addresses of the nodes.

@@ -1,12 +1,8 @@
 package io.hadron.client.internal.admin;
 
-import io.hadron.client.Fault;
-import io.hadron.client.HadronException;
-import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
-import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.FollowerStatus;
 import io.hadron.proto.wire.LinkProbe;
@@ -47,13 +43,6 @@ public final class LinkCalls {
 
     public LinkCalls(Lane lane) {
         this.calls = new BlockingCalls(lane);
-    }
-
-    public static LinkCalls of(Admin admin) {
-        if (admin instanceof AdminCalls own) {
-            return own.links();
-        }
-        throw HadronException.of(Fault.of(ErrorCode.INVALID_REQUEST, "this Admin knows no links"));
     }
 
     /**
@@ -101,11 +90,6 @@ public final class LinkCalls {
                     .forEach(of -> ends.put(of.getStream(), of.getEndsList()));
         }
         return ends;
-    }
-
-    /** Returns the calls for a client that is connected to the source of a link. */
-    public SourceCalls asSource() {
-        return new SourceCalls(calls.lane());
     }
 
     private LinkSourceResponse ask(String link, LinkSourceRequest.Builder request) {

@@ -1,6 +1,5 @@
 package io.hadron.client.internal.admin;
 
-import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.PromoteRequest;
@@ -22,10 +21,6 @@ public final class PromoteCalls {
 
     public PromoteCalls(Lane lane) {
         this.calls = new BlockingCalls(lane);
-    }
-
-    public static PromoteCalls of(Admin admin) {
-        return ((AdminCalls) admin).promotions();
     }
 
     /** Promotes the mirrors of a restore. */

@@ -1,7 +1,5 @@
 package io.hadron.client.internal.progress;
 
-import io.hadron.client.admin.Admin;
-import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
@@ -25,10 +23,6 @@ public final class ProgressCalls {
 
     public ProgressCalls(Lane lane) {
         this.lane = lane;
-    }
-
-    public static ProgressCalls of(Admin admin) {
-        return new ProgressCalls(((AdminCalls) admin).lane());
     }
 
     /**

@@ -1,8 +1,6 @@
 package io.hadron.client.internal.progress;
 
 import com.google.protobuf.ByteString;
-import io.hadron.client.admin.Admin;
-import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
@@ -45,10 +43,6 @@ public final class StateTransfers {
 
     public StateTransfers(Lane lane) {
         this.lane = lane;
-    }
-
-    public static StateTransfers of(Admin admin) {
-        return new StateTransfers(((AdminCalls) admin).lane());
     }
 
     /**
