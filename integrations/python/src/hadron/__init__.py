@@ -1,0 +1,35 @@
+"""A client for Hadron's HTTP API. Begin with `Hadron`."""
+
+from ._client import Hadron
+from ._errors import (
+    AuthError,
+    ConflictError,
+    HadronError,
+    InvalidError,
+    NotFoundError,
+    Outcome,
+    Reject,
+    Retry,
+    UnavailableError,
+)
+from ._records import Event, Receipt, Record
+from ._work import Cause, Message, Task
+
+__all__ = [
+    "AuthError",
+    "Cause",
+    "ConflictError",
+    "Event",
+    "Hadron",
+    "HadronError",
+    "InvalidError",
+    "Message",
+    "NotFoundError",
+    "Outcome",
+    "Receipt",
+    "Record",
+    "Reject",
+    "Retry",
+    "Task",
+    "UnavailableError",
+]

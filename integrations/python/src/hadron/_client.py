@@ -1,0 +1,246 @@
+"""The client."""
+
+import asyncio
+import functools
+import os
+import socket
+import ssl
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+from pathlib import Path
+from typing import Any, Literal, ParamSpec, Self, TypeAlias, TypeVar
+from urllib.parse import quote
+
+from . import wire
+from ._node import Node
+from ._records import Header, Receipt, Record, as_event, duration, encode, instant, receipt, to_json
+from ._running import serve, stop_on_signals
+from ._transport import Request, Transport, checked_token, log
+from ._work import Message, Task
+from ._worker import Subscription, Worker
+
+File: TypeAlias = str | os.PathLike[str]
+Outputs: TypeAlias = Mapping[str, object] | None
+P = ParamSpec("P")
+T = TypeVar("T")
+MessageHandler = TypeVar("MessageHandler", bound=Callable[[Message], object])
+TaskHandler = TypeVar("TaskHandler", bound=Callable[[Task], Outputs | Awaitable[Outputs]])
+
+
+def _in_thread(method: Callable[P, T]) -> Callable[P, Coroutine[Any, Any, T]]:
+    @functools.wraps(method)
+    async def call(*args: P.args, **kwargs: P.kwargs) -> T:
+        return await asyncio.to_thread(method, *args, **kwargs)
+
+    return call
+
+
+class Hadron:
+    """A client of one cluster. Threads may share it. Names are `NAMESPACE/NAME`, and times are seconds.
+
+    Args:
+        url: The admin ports of some nodes, as a list or with commas. Default: HADRON_HTTP, or the local node.
+        token: A token, or a function that is asked before each request. Default: HADRON_TOKEN.
+        token_file: Is read before each request. Default: HADRON_TOKEN_FILE.
+        ca: A PEM file with the trusted authorities. Default: HADRON_CA, or those of the system.
+        cert: The client's certificate and key. Default: HADRON_CLIENT_CERT and HADRON_CLIENT_KEY.
+        timeout: How long a call tries.
+    """
+
+    def __init__(
+        self,
+        url: str | Sequence[str] | None = None,
+        *,
+        token: str | Callable[[], str] | None = None,
+        token_file: File | None = None,
+        ca: File | None = None,
+        cert: tuple[File, File] | None = None,
+        timeout: float = 30,
+    ) -> None:
+        url = (os.getenv("HADRON_HTTP") or "http://localhost:7480") if url is None else url
+        tls = functools.partial(_tls, ca, cert)
+        nodes = [Node(each.strip(), tls) for each in (url.split(",") if isinstance(url, str) else url)]
+        if not nodes or not 0 < timeout <= 86_400:
+            raise ValueError("a client needs a URL, and a timeout above 0 and up to a day")
+        if (ca or cert) and not all(node.secure for node in nodes):
+            raise ValueError("ca and cert need URLs with https://")
+        if any(node.secure for node in nodes):
+            tls()  # reports a wrong file now
+        self._transport = Transport(nodes, _token_source(token, token_file), timeout)
+        self._subscriptions: list[Subscription] = []
+        self._running = self._stopping = False
+
+    def publish(
+        self,
+        stream: str,
+        value: object,
+        *,
+        key: str | bytes | None = None,
+        type: str | None = None,
+        headers: Mapping[str, Header] | None = None,
+        delay: float | None = None,
+    ) -> Receipt:
+        """Stores a value or an `Event`. It is never sent again if it may have been stored."""
+        given: dict[str, Any] = {"key": key, "type": type, "headers": headers}
+        event = replace(as_event(value), **{name: each for name, each in given.items() if each is not None})
+        return self.publish_batch(stream, [event], delay=delay)[0]
+
+    def publish_batch(
+        self,
+        stream: str,
+        values: Iterable[object],
+        *,
+        atomic: bool = False,
+        acks: Literal["write", "majority", "all"] = "majority",
+        delay: float | None = None,
+    ) -> list[Receipt]:
+        """Stores values or events, in one request of up to 8 MiB. With `atomic`, all appear or none."""
+        if isinstance(values, str | bytes | Mapping):
+            raise TypeError("publish_batch takes a list of values; use publish for one")
+        events = [as_event(value) for value in values]
+        if not events:
+            return []
+        if len({event.type is None for event in events}) > 1:
+            raise ValueError("either all events of a batch have a type, or none")
+        query = {"type": events[0].type, "atomic": atomic, "acks": acks, "after": duration(delay) if delay else None}
+        body = "\n".join(to_json(encode(event)) for event in events).encode()
+        request = Request(f"/streams/{_path(stream)}/records", query, body, "application/x-ndjson")
+        return [receipt(each) for each in self._transport.call(request, repeatable=False).json]
+
+    def read(
+        self,
+        stream: str,
+        *,
+        start: str | int | datetime = "first",
+        partition: int | None = None,
+        key: str | None = None,
+        type: str | None = None,
+    ) -> Iterator[Record]:
+        """Yields the records up to the stream's end. `start` is an offset, a time, or an age such as "15m"."""
+        start = instant(start) if isinstance(start, datetime) else start
+        query = {"from": start, "partition": partition, "key": key, "type": type, "count": 1000}
+        while True:
+            page = self._transport.call(Request(f"/streams/{_path(stream)}/records", query, None), repeatable=True)
+            if expired := page.headers["Hadron-Expired"]:
+                log.warning("%s: %s offsets were deleted before they were read", stream, expired)
+            if undecided := page.headers["Hadron-Undecided"]:
+                log.warning("%s: %s records of open transactions were left out", stream, undecided)
+            yield from map(Record, page.json)
+            query["cursor"] = page.headers["Hadron-Cursor"]
+            if not query["cursor"]:
+                return
+
+    def apply(
+        self, documents: str, *, namespace: str = "default", allow_data_loss: Sequence[str] = ()
+    ) -> wire.ChangeReport:
+        """Creates or changes the objects of a YAML text, all or none."""
+        query = {"namespace": namespace, "allowDataLoss": allow_data_loss}
+        request = Request("/apply", query, documents.encode(), "application/yaml")
+        report: wire.ChangeReport = self._transport.call(request, repeatable=True).json
+        return report
+
+    apublish = _in_thread(publish)
+    apublish_batch = _in_thread(publish_batch)
+    aapply = _in_thread(apply)
+
+    def consume(
+        self, group: str, *, concurrency: int = 1, lease: float = 30, renew_for: float = 3600
+    ) -> Callable[[MessageHandler], MessageHandler]:
+        """Registers a plain or `async` handler for a group. A return acks the message, and an exception fails it.
+
+        The `lease` is renewed while the handler runs, for up to `renew_for`.
+        """
+        path, query = f"/groups/{_path(group)}", {"lease": duration(lease)}
+
+        def register(handler: MessageHandler) -> MessageHandler:
+            self._add(Subscription(path, query, lambda data: Message(data, lease), handler, concurrency, renew_for))
+            return handler
+
+        return register
+
+    def stage(
+        self, pipeline: str, stage: str, *, concurrency: int = 1, renew_for: float = 3600, name: str | None = None
+    ) -> Callable[[TaskHandler], TaskHandler]:
+        """Registers a plain or `async` handler for a stage. It returns its outputs by name.
+
+        The stage's `timeout` is extended while the handler runs, for up to `renew_for`. Timelines show the `name`.
+        """
+        path = f"/pipelines/{_path(pipeline)}/stages/{quote(stage, safe='')}"
+        query = {"name": name or f"{socket.gethostname()[:80]}-{os.getpid()}"}
+
+        def register(handler: TaskHandler) -> TaskHandler:
+            self._add(Subscription(path, query, Task, handler, concurrency, renew_for))
+            return handler
+
+        return register
+
+    def _add(self, subscription: Subscription) -> None:
+        if self._running:
+            raise RuntimeError("register all handlers before run()")
+        self._subscriptions.append(subscription)
+
+    def run(self, *, grace: float = 20, signals: bool = True) -> None:
+        """Runs the handlers until `stop`, SIGTERM or Ctrl-C, and then gives the running ones `grace` to end.
+
+        It outlasts any outage. It raises HadronError for a lasting refusal, and if work was left unfinished.
+        """
+        with stop_on_signals(self.stop, enabled=signals):
+            asyncio.run(self.arun(grace=grace, signals=False))
+
+    async def arun(self, *, grace: float = 20, signals: bool = True) -> None:
+        """As `run`, with the `async` handlers on the caller's event loop. Cancelling it is a stop."""
+        if self._running or not self._subscriptions:
+            raise RuntimeError("the client runs already, or has no handler")
+        self._running = True
+        try:
+            workers = [Worker(self._transport, each, lambda: self._stopping) for each in self._subscriptions]
+            with stop_on_signals(self.stop, enabled=signals):
+                await serve(workers, self.stop, lambda: self._stopping, grace)
+        finally:
+            self._running = self._stopping = False
+            self._transport.close()
+
+    def stop(self) -> None:
+        """Makes `run` finish its work and return. Any thread or signal handler may call it."""
+        self._stopping = True
+
+    def close(self) -> None:
+        """Closes the idle connections, and stops the handlers if they run."""
+        if self._running:
+            self.stop()
+        self._transport.close()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+
+def _path(name: str) -> str:
+    namespace, _, rest = name.rpartition("/")
+    return f"{quote(namespace or 'default', safe='')}/{quote(rest, safe='')}"
+
+
+def _token_source(token: str | Callable[[], str] | None, file: File | None) -> Callable[[], str] | None:
+    if token is None and file is None:
+        token, file = os.getenv("HADRON_TOKEN") or None, os.getenv("HADRON_TOKEN_FILE") or None
+    if file is not None:
+        if token is not None:
+            raise ValueError("give either a token or a token file, not both")
+        read = functools.partial(Path(file).absolute().read_text, "utf-8-sig")
+        read()  # reports a wrong file now
+        return read
+    if isinstance(token, str):
+        fixed = checked_token(token)
+        return lambda: fixed
+    return token
+
+
+def _tls(ca: File | None, cert: tuple[File, File] | None) -> ssl.SSLContext:
+    context = ssl.create_default_context(cafile=ca or os.getenv("HADRON_CA") or None)
+    certificate, key = cert or (os.getenv("HADRON_CLIENT_CERT"), os.getenv("HADRON_CLIENT_KEY"))
+    if certificate:
+        context.load_cert_chain(certificate, key or None)
+    return context

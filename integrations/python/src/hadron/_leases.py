@@ -1,0 +1,170 @@
+"""Keeps the attempts of one worker: renews their leases, and delivers their verdicts."""
+
+import threading
+import time
+from collections.abc import Callable, Mapping
+
+from . import wire
+from ._errors import HadronError, InvalidError
+from ._records import duration, to_json
+from ._transport import Request, Transport, log
+
+_BATCH_BYTES = 400 << 10
+_BATCH_ITEMS = 1000
+_LATEST_VERDICT = 600
+"""Seconds after the lease in which a verdict is still offered. A late result ends a parked stage."""
+
+
+class Lease:
+    """One attempt. `first` is the time that it has now, and `length` the time that each renewal asks for."""
+
+    def __init__(self, name: str, ticket: str, first: float, length: float) -> None:
+        self.name = name
+        self.ticket = ticket
+        self.length = length
+        self.started = time.monotonic()
+        self.expires = self.started + max(first, length)
+        self.due = self.started + min(max(first / 3, 0.03), 1)
+        self.token: str | None = None
+        """A ticket works only for its caller, and a rotated token may be another caller."""
+        self.verdict: bytes | None = None
+        self.alone = False
+        self.replaced = False
+        self.cancelling = False
+        self.lost = False
+        self.interrupt: Callable[[], object] = lambda: None
+
+    def item(self, verdict: Mapping[str, object]) -> bytes:
+        return to_json({"ticket": self.ticket, **verdict}).encode()
+
+    def lose(self, why: str) -> None:
+        if not self.lost and self.verdict is None:
+            self.lost = True
+            self.interrupt()
+            log.warning("%s has lost its lease, and may run elsewhere: %s", self.name, why)
+
+
+class Leases:
+    """Has one request under way, so verdicts gather into batches, and none races with its own renewal."""
+
+    def __init__(self, transport: Transport, renew_for: float, on_settled: Callable[[], None]) -> None:
+        self._transport = transport
+        self._renew_for = renew_for
+        self._on_settled = on_settled
+        self._open: set[Lease] = set()
+        self._changed = threading.Condition()
+        self._closed = False
+
+    def __len__(self) -> int:
+        return len(self._open)
+
+    def all(self) -> list[Lease]:
+        with self._changed:
+            return list(self._open)
+
+    def add(self, leases: list[Lease]) -> None:
+        with self._changed:
+            self._open.update(leases)
+            self._changed.notify()
+
+    def settle(self, lease: Lease, verdict: bytes) -> None:
+        with self._changed:
+            if lease.verdict is None:
+                lease.verdict, lease.due = verdict, time.monotonic()
+                self._changed.notify()
+
+    def close(self) -> None:
+        with self._changed:
+            self._closed = True
+            self._changed.notify()
+
+    def run(self) -> None:
+        failures = 0
+        while batch := self._await_batch():
+            try:
+                self._send(batch)
+                failures = 0
+            except InvalidError as error:
+                # One bad item refuses the whole request.
+                for lease, item in batch.items():
+                    lease.alone = True
+                    if len(batch) == 1:
+                        self._refused(lease, item, error.message)
+            except HadronError as error:
+                self._transport.warn(error.code, f"verdicts and renewals wait: {error}")
+                for lease in batch:
+                    if error.status == 401:
+                        lease.token = None
+                    if lease.verdict and time.monotonic() > lease.expires + _LATEST_VERDICT:
+                        self._end(lease, error.message)
+                failures += 1
+                time.sleep(self._transport.pause(error, failures))
+            self._on_settled()
+
+    def _await_batch(self) -> dict[Lease, bytes]:
+        with self._changed:
+            while not self._closed:
+                waiting = sorted((each for each in self._open if each.verdict or not each.lost), key=lambda x: x.due)
+                now = time.monotonic()
+                if waiting and waiting[0].due <= now:
+                    return self._batch(waiting, now)
+                self._changed.wait(waiting[0].due - now if waiting else None)
+            return {}
+
+    def _batch(self, waiting: list[Lease], now: float) -> dict[Lease, bytes]:
+        batch: dict[Lease, bytes] = {}
+        first, size = waiting[0], 0
+        for lease in waiting[: 1 if first.alone else _BATCH_ITEMS]:
+            if lease.due > now + 0.02:
+                break
+            # An extension never shortens a lease, so the least one only asks whether the lease still holds.
+            more = lease.length if now - lease.started < self._renew_for else 0.001
+            item = lease.verdict or lease.item({"extend": duration(more)})
+            if not batch or (lease.token == first.token and not lease.alone and size + len(item) <= _BATCH_BYTES):
+                batch[lease] = item
+                size += len(item)
+                lease.due = now + (0.2 if lease.verdict else min(lease.length / 3, 1))
+        return batch
+
+    def _send(self, batch: dict[Lease, bytes]) -> None:
+        sent_at = time.monotonic()
+        request = Request("/settle", {}, b"[" + b",".join(batch.values()) + b"]", timeout=2)
+        answer = self._transport.send(request, next(iter(batch)).token or self._transport.token())
+        results: dict[str, wire.SettleResult] = {result["ticket"]: result for result in answer.json}
+        for lease, item in batch.items():
+            result = results.get(lease.ticket) or wire.SettleResult(ticket=lease.ticket, result="UNKNOWN")
+            code = result["result"]
+            why = f"{code} {result.get('message', '')}".rstrip()
+            if code in ("UNAVAILABLE", "UNKNOWN"):
+                answer.node.failed()
+                self._transport.warn(code, f"verdicts and renewals wait: {why}")
+            elif code == "INVALID_REQUEST":
+                self._refused(lease, item, why)
+            elif item is lease.verdict:
+                self._end(lease, None if code == "OK" else why)
+                if result.get("noticesDropped"):
+                    log.warning("%s is done, but its notices were dropped", lease.name)
+            elif code == "OK":
+                lease.expires = max(lease.expires, sent_at + lease.length)
+                lease.cancelling = result.get("cancelling", False)
+            else:
+                lease.lose(why if sent_at - lease.started < self._renew_for else "it has run for longer than renew_for")
+
+    def _refused(self, lease: Lease, item: bytes, why: str) -> None:
+        if item is not lease.verdict:
+            lease.lose(why)
+        elif lease.replaced:
+            self._end(lease, why)
+        else:
+            log.error("%s has failed, because its result was refused: %s", lease.name, why)
+            lease.verdict, lease.replaced = lease.item({"fail": reason(why)}), True
+
+    def _end(self, lease: Lease, problem: str | None) -> None:
+        if problem:
+            log.warning("%s may come again, because its verdict was not confirmed: %s", lease.name, problem)
+        with self._changed:
+            self._open.remove(lease)
+
+
+def reason(text: str) -> str:
+    return text[:1000].encode(errors="replace").decode() or "no reason was given"

@@ -1,0 +1,109 @@
+"""What handlers get, and the verdicts that follow from their results."""
+
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+
+from . import wire
+from ._leases import Lease
+from ._records import Record, as_event, encode
+
+
+class Work:
+    """One attempt at a message or task."""
+
+    def __init__(self, attempt: int, lease: Lease) -> None:
+        self.attempt = attempt
+        """Counts from 1."""
+        self._lease = lease
+
+    @property
+    def lease_lost(self) -> bool:
+        """Whether another worker may have this work by now. An `async` handler is also cancelled."""
+        return self._lease.lost
+
+    def _verdict(self, result: object) -> dict[str, object]:
+        return {"ack": True}
+
+
+class Message(Record, Work):
+    """A record that a group has delivered."""
+
+    def __init__(self, data: wire.ReceivedMessage, lease: float) -> None:
+        Record.__init__(self, data)
+        name = f"message {self.stream}/{self.partition}/{self.offset}"
+        Work.__init__(self, data["attempt"], Lease(name, data["ticket"], lease, lease))
+
+
+@dataclass(frozen=True)
+class Cause:
+    """Why an `onFailure` stage runs."""
+
+    cancelled: bool
+    stage: str
+    reason: str
+    uncertain: bool
+    """The failed stage may have had its effect. Look it up with `idempotency_key`."""
+    idempotency_key: str | None
+
+
+class Task(Work):
+    """A stage's work for one instance."""
+
+    def __init__(self, data: wire.ReceivedTask) -> None:
+        self.pipeline = data["pipeline"]
+        self.stage = data["stage"]
+        self.instance = data["instance"]
+        self.idempotency_key = data["idempotencyKey"]
+        """The same in all attempts. Give it to other systems."""
+        self.root = Record(data["root"])
+        """The event that has started the instance."""
+        inputs = data["inputs"].items()
+        self.inputs = {name: Record(each) for name, each in inputs if not isinstance(each, list)}
+        """Single outputs of earlier stages, by names such as `charge.paid`."""
+        self.input_lists = {name: [*map(Record, each)] for name, each in inputs if isinstance(each, list)}
+        """The outputs that are `many`, or come from an `each` stage."""
+        self.item = Record(data["item"]) if "item" in data else None
+        """In an `each` stage: the record at `index` of the list."""
+        self.index = data.get("index")
+        self.cause = _cause(data["cause"]) if "cause" in data else None
+        self._notices: list[dict[str, object]] = []
+        # The deadline is by another machine's clock, so it only counts within bounds.
+        left = datetime.fromisoformat(data["deadline"]).timestamp() - time.time()
+        name = f"task {self.pipeline}/{self.stage} {self.instance}"
+        super().__init__(data["attempt"], Lease(name, data["ticket"], left, min(max(left, 10), 60)))
+        self._lease.cancelling = data["cancelling"]
+
+    @property
+    def cancelling(self) -> bool:
+        """Whether the instance is being cancelled. Return the outputs if any attempt has had its effect."""
+        return self._lease.cancelling
+
+    def notice(self, topic: str, value: object) -> None:
+        """Adds a topic message, which is sent if the attempt succeeds."""
+        self._notices.append({"topic": topic, **_output(topic, value)})
+
+    def _verdict(self, result: object) -> dict[str, object]:
+        if result is not None and not isinstance(result, Mapping):
+            raise TypeError(f"a stage returns a dict of its outputs, or None, but not {type(result).__name__}")
+        outputs = {
+            name: [_output(name, each) for each in value] if isinstance(value, list | tuple) else _output(name, value)
+            for name, value in (result or {}).items()
+        }
+        return {"outputs": outputs, "notices": self._notices}
+
+    def __repr__(self) -> str:
+        return f"<Task {self.pipeline}/{self.stage} {self.instance}>"
+
+
+def _cause(data: wire.TaskLineCause) -> Cause:
+    return Cause(data["cancelled"], data["stage"], data["reason"], data["uncertain"], data.get("idempotencyKey"))
+
+
+def _output(name: str, value: object) -> dict[str, object]:
+    if value is None:
+        # A failed lookup must not choose a branch, or delete a key.
+        raise TypeError(f"the output {name} is None: leave it out, or use Event(None) for a record without a value")
+    event = as_event(value)
+    return encode(event) | ({} if event.type is None else {"type": event.type})

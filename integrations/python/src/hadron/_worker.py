@@ -1,0 +1,185 @@
+"""Receives for one handler, and runs it. Requests have threads of their own, which no handler can hold up."""
+
+import asyncio
+import inspect
+import threading
+import time
+import traceback
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from queue import SimpleQueue
+from typing import Any
+
+from ._errors import HadronError, Reject, Retry, UnavailableError
+from ._leases import Leases, reason
+from ._transport import Request, Transport, log
+from ._work import Work
+
+
+@dataclass(frozen=True)
+class Subscription:
+    path: str
+    query: Mapping[str, object]
+    parse: Callable[[Any], Work]
+    handler: Callable[[Any], object]
+    concurrency: int
+    renew_for: float
+
+    def __post_init__(self) -> None:
+        if not isinstance(self.concurrency, int) or self.concurrency < 1 or not self.renew_for >= 0:
+            raise ValueError("concurrency is a whole number from 1, and renew_for is not negative")
+
+
+class Worker:
+    def __init__(self, transport: Transport, subscription: Subscription, stopping: Callable[[], bool]) -> None:
+        self.leases = Leases(transport, subscription.renew_for, self._wake)
+        self.failure: Exception | None = None
+        self._transport = transport
+        self._subscription = subscription
+        self._stopping = stopping
+        self._loop = asyncio.get_running_loop()
+        self._queue: SimpleQueue[Work | None] = SimpleQueue()
+        self._freed = threading.Condition()
+        self._running = 0
+        self._closed = False
+
+    def start(self) -> None:
+        for _ in range(1 if inspect.iscoroutinefunction(self._subscription.handler) else self._room()):
+            self._spawn(self._handle)
+        self._spawn(self.leases.run)
+        self._receiver = self._spawn(self._receive)
+
+    def _spawn(self, job: Callable[[], None]) -> threading.Thread:
+        def guarded() -> None:
+            try:
+                job()
+            except Exception as error:
+                self.failure = error
+
+        # The threads of an executor would keep the process alive for a handler that hangs.
+        thread = threading.Thread(target=guarded, name=f"hadron{self._subscription.path}", daemon=True)
+        thread.start()
+        return thread
+
+    def receives(self) -> bool:
+        return self._receiver.is_alive()
+
+    def watch(self) -> None:
+        now = time.monotonic()
+        for lease in self.leases.all():
+            if lease.verdict is None and lease.lost and now > lease.expires + 10:
+                self._transport.warn("hung", f"{lease.name} still runs without a lease, and keeps other work waiting")
+            elif now > lease.expires:
+                lease.lose("no node has renewed it in time")
+
+    def abandon(self) -> None:
+        """Fails the running attempts, so that their work need not wait for the end of its leases."""
+        for lease in self.leases.all():
+            lease.lose("the worker stops")
+            self.leases.settle(lease, lease.item({"fail": "the worker stopped before the handler had ended"}))
+
+    def close(self) -> None:
+        self._closed = True
+        self.leases.close()
+        self._queue.put(None)
+
+    def _wake(self, ended: int = 0) -> None:
+        with self._freed:
+            self._running -= ended
+            self._freed.notify()
+
+    def _room(self) -> int:
+        """Work is received only for free handlers, and only while few verdicts are unconfirmed."""
+        most = self._subscription.concurrency
+        return min(most - self._running, 2 * most - len(self.leases))
+
+    def _receive(self) -> None:
+        failures = refusals = 0
+        bearable_until = float("-inf")
+        resume_at = time.monotonic()
+        while not self._stopping() and not self._closed:
+            with self._freed:
+                if time.monotonic() < resume_at or not self._room():
+                    self._freed.wait(0.05)
+                    continue
+                # Quick handlers end together, and one request then serves them all.
+                self._freed.wait_for(lambda: not self._running, 0.001)
+            try:
+                self._poll()
+                failures = refusals = 0
+                bearable_until = time.monotonic() + self._transport.timeout
+            except HadronError as error:
+                failures += 1
+                # With 413, one item was too large, and the node has failed its attempt.
+                passes = isinstance(error, UnavailableError) or error.status in (413, 500)
+                refusals = 0 if passes else refusals + 1
+                # A worker that has run bears a refusal for a while: its next token may be on its way.
+                if refusals >= len(self._transport.nodes) and time.monotonic() > bearable_until:
+                    raise
+                self._transport.warn(error.code, f"{self._subscription.path}: trying again after: {error}")
+                resume_at = time.monotonic() + self._transport.pause(error, failures)
+
+    def _poll(self) -> None:
+        # A poll is short, so that a stop can wait for it. Breaking it off could lose an answer, and with it attempts.
+        query = {**self._subscription.query, "max": min(self._room(), 1000), "wait": "1s"}
+        token = self._transport.token()
+        answer = self._transport.send(Request(f"{self._subscription.path}/receive", query, timeout=3), token)
+        received = [self._subscription.parse(item) for item in answer.json]
+        for work in received:
+            work._lease.token = token
+        self.leases.add([work._lease for work in received])
+        with self._freed:
+            self._running += len(received)
+        for work in received:
+            self._queue.put(work)
+
+    def _handle(self) -> None:
+        while (work := self._queue.get()) and not self._closed:
+            try:
+                result = self._subscription.handler(work)
+            except BaseException as error:
+                result = error
+            if inspect.isawaitable(result):
+                asyncio.run_coroutine_threadsafe(self._await(work, result), self._loop)
+            else:
+                self._finish(work, result)
+        self._queue.put(None)
+
+    async def _await(self, work: Work, result: object) -> None:
+        task = asyncio.current_task()
+        assert task is not None
+
+        def cancel() -> None:
+            with suppress(RuntimeError):  # the loop has ended
+                self._loop.call_soon_threadsafe(task.cancel, "the lease is lost")
+
+        work._lease.interrupt = cancel
+        if work.lease_lost:
+            task.cancel("the lease is lost")
+        try:
+            while inspect.isawaitable(result):
+                result = await result
+        except BaseException as error:
+            result = error
+        self._finish(work, result)
+
+    def _finish(self, work: Work, result: object) -> None:
+        lease = work._lease
+        try:
+            if isinstance(result, BaseException):
+                raise result
+            if inspect.isgenerator(result) or inspect.isasyncgen(result):
+                raise TypeError("the handler is a generator, so its code has not run")
+            verdict = lease.item(work._verdict(result))
+        except Reject as reject:
+            verdict = lease.item({"reject": reason(str(reject))})
+        except Retry as retry:
+            why = reason(str(retry))
+            verdict = lease.item({"retryAfter": retry.delay, "reason": why} if retry.delay else {"fail": why})
+        except BaseException as error:
+            if not (lease.lost and isinstance(error, asyncio.CancelledError)):
+                log.exception("%s has failed in attempt %d", lease.name, work.attempt)
+            verdict = lease.item({"fail": reason("".join(traceback.format_exception_only(error)).strip())})
+        self.leases.settle(lease, verdict)
+        self._wake(ended=1)
