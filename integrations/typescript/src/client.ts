@@ -1,0 +1,152 @@
+import { hostname } from 'node:os';
+import { readTls, tokenSource } from './credentials.js';
+import { Node } from './node.js';
+import type {
+  ApplyOptions,
+  BatchOptions,
+  ClientOptions,
+  ConsumeOptions,
+  HandlerOptions,
+  PublishOptions,
+  ReadOptions,
+  RunOptions,
+  StageOptions,
+} from './options.js';
+import { asEvent, duration, encode, type EventFields, HadronEvent, StoredRecord } from './records.js';
+import { serve } from './running.js';
+import { type Request, Transport } from './transport.js';
+import type * as wire from './wire.js';
+import { Message, type Outputs, Task } from './work.js';
+import { type Subscription, Worker } from './worker.js';
+
+/** A client of one cluster. Names are `NAMESPACE/NAME`. Its idle connections do not keep the process alive. */
+export class Hadron {
+  readonly #transport: Transport;
+  readonly #subscriptions: Subscription[] = [];
+  #stop = new AbortController();
+  #running?: Promise<void>;
+
+  /** @param url The admin ports of some nodes, as an array or with commas. Default: HADRON_HTTP, or the local node. */
+  constructor(url?: string | readonly string[], options: ClientOptions = {}) {
+    const { timeoutMs = 30_000, logger = console } = options;
+    url ??= process.env.HADRON_HTTP || 'http://localhost:7480';
+    const nodes = (typeof url === 'string' ? url.split(',') : url).map((each) => new Node(each, () => readTls(options)));
+    if (nodes.length === 0 || !(timeoutMs > 0 && timeoutMs <= 86_400_000)) {
+      throw new RangeError('a client needs a URL, and a timeout above 0 and up to a day');
+    }
+    if ((options.caFile || options.certFile) && !nodes.every((node) => node.secure)) {
+      throw new TypeError('caFile and certFile need URLs with https://');
+    }
+    if (nodes.some((node) => node.secure)) readTls(options); // reports a wrong file now
+    this.#transport = new Transport(nodes, tokenSource(options), timeoutMs, logger);
+  }
+
+  /** Stores a value or a {@link HadronEvent}. It is never sent again if it may have been stored. */
+  async publish(stream: string, value: unknown, options: EventFields & PublishOptions = {}): Promise<wire.ReceiptRow> {
+    const given = asEvent(value);
+    const event = new HadronEvent(given.value, { ...given.fields, ...options });
+    return (await this.publishBatch(stream, [event], options))[0]!;
+  }
+
+  /** Stores values or events, in one request of up to 8 MiB. */
+  async publishBatch(stream: string, values: readonly unknown[], options: BatchOptions = {}): Promise<wire.ReceiptRow[]> {
+    const { atomic, acks, delayMs } = options;
+    const events = values.map(asEvent);
+    if (events.length === 0) return [];
+    if (new Set(events.map((event) => event.fields.type === undefined)).size > 1) {
+      throw new TypeError('either all events of a batch have a type, or none');
+    }
+    const request = {
+      path: `/streams/${pathOf(stream)}/records`,
+      query: { type: events[0]?.fields.type, atomic, acks, after: delayMs === undefined ? delayMs : duration(delayMs) },
+      body: events.map((event) => JSON.stringify(encode(event))).join('\n'),
+      contentType: 'application/x-ndjson',
+    };
+    return (await this.#transport.call<wire.ReceiptRow[]>(request, { repeatable: false })).json;
+  }
+
+  /** Yields the records up to the stream's end. */
+  async *read(stream: string, { start, partition, key, type }: ReadOptions = {}): AsyncGenerator<StoredRecord, void> {
+    const { log } = this.#transport;
+    const path = `/streams/${pathOf(stream)}/records`;
+    const from = start instanceof Date ? start.toISOString() : start;
+    const query: Request['query'] = { from, partition, key, type, count: 1000 };
+    do {
+      const { json, headers } = await this.#transport.call<wire.RecordRow[]>({ path, query }, { repeatable: true });
+      const { 'hadron-expired': expired, 'hadron-undecided': undecided } = headers;
+      if (expired) log.warn(`${stream}: ${String(expired)} offsets were deleted before they were read`);
+      if (undecided) log.warn(`${stream}: ${String(undecided)} records of open transactions were left out`);
+      for (const data of json) yield new StoredRecord(data);
+      query.cursor = headers['hadron-cursor'];
+    } while (query.cursor);
+  }
+
+  /** Creates or changes the objects of a YAML text, all or none. */
+  async apply(documents: string, options: ApplyOptions = {}): Promise<wire.ChangeReport> {
+    const request = { path: '/apply', query: { ...options }, body: documents, contentType: 'application/yaml' };
+    return (await this.#transport.call<wire.ChangeReport>(request, { repeatable: true })).json;
+  }
+
+  /** Registers a handler for a group. A return acks the message, and an exception fails the attempt. */
+  consume(group: string, handler: (message: Message) => unknown, options: ConsumeOptions = {}): this {
+    const { leaseMs = 30_000 } = options;
+    const parse = (data: wire.ReceivedMessage) => new Message(data, leaseMs);
+    return this.#add({ path: `/groups/${pathOf(group)}`, query: { lease: duration(leaseMs) }, parse, handler }, options);
+  }
+
+  /** Registers a handler for a stage. It returns its outputs by name. The stage's `timeout` is its lease. */
+  stage(
+    pipeline: string,
+    stage: string,
+    handler: (task: Task) => Outputs | void | Promise<Outputs | void>,
+    options: StageOptions = {},
+  ): this {
+    const { name = `${hostname().slice(0, 80)}-${process.pid}` } = options;
+    const path = `/pipelines/${pathOf(pipeline)}/stages/${encodeURIComponent(stage)}`;
+    return this.#add({ path, query: { name }, parse: (data: wire.ReceivedTask) => new Task(data), handler }, options);
+  }
+
+  #add(source: Omit<Subscription, keyof HandlerOptions>, { concurrency = 1, renewForMs = 3_600_000 }: HandlerOptions) {
+    if (this.#running) throw new Error('register all handlers before run()');
+    if (typeof source.handler !== 'function') throw new TypeError('the handler comes before the options');
+    if (!Number.isInteger(concurrency) || concurrency < 1 || !(renewForMs >= 0)) {
+      throw new RangeError('concurrency is a whole number from 1, and renewForMs is not negative');
+    }
+    this.#subscriptions.push({ ...source, concurrency, renewForMs });
+    return this;
+  }
+
+  /**
+   * Runs the handlers until {@link stop}, SIGTERM or Ctrl-C, and then lets the running ones end. It outlasts any
+   * outage. It fails with a HadronError for a lasting refusal, and if work was left unfinished.
+   */
+  async run(options: RunOptions = {}): Promise<void> {
+    if (this.#running || this.#subscriptions.length === 0) throw new Error('the client runs already, or has no handler');
+    const workers = this.#subscriptions.map((each) => new Worker(this.#transport, each));
+    try {
+      await (this.#running = serve(workers, this.#transport, this.#stop, options));
+    } finally {
+      this.#running = undefined;
+      this.#stop = new AbortController();
+    }
+  }
+
+  /** Makes {@link run} finish its work and return. A handler may call it. */
+  stop(): void {
+    this.#stop.abort();
+  }
+
+  /** Stops the handlers if they run, waits for their end, and closes the idle connections. */
+  async close(): Promise<void> {
+    if (this.#running) {
+      this.stop();
+      await Promise.allSettled([this.#running]);
+    }
+    for (const node of this.#transport.nodes) node.close();
+  }
+}
+
+function pathOf(name: string): string {
+  const slash = name.lastIndexOf('/');
+  return [slash > 0 ? name.slice(0, slash) : 'default', name.slice(slash + 1)].map(encodeURIComponent).join('/');
+}

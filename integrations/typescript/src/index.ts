@@ -1,0 +1,17 @@
+export { Hadron } from './client.js';
+export {
+  AuthError,
+  ConflictError,
+  HadronError,
+  InvalidError,
+  NotFoundError,
+  Reject,
+  Retry,
+  UnavailableError,
+  type Outcome,
+} from './errors.js';
+export type * from './options.js';
+export { HadronEvent, type EventFields, type Header, type StoredRecord } from './records.js';
+export type * as wire from './wire.js';
+export type { ReceiptRow as Receipt } from './wire.js';
+export type { Message, Outputs, Task } from './work.js';

@@ -1,0 +1,32 @@
+// JSON that keeps the digits of 64-bit numbers. Node.js 20 has no JSON.rawJSON, so they pass as marked strings.
+import { randomUUID } from 'node:crypto';
+
+const MARK = randomUUID();
+const MARKED = new RegExp(`"${MARK}(-?\\d+)"`, 'g');
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+
+/** An integer that a number cannot hold becomes a bigint. */
+export function parse(text: string): unknown {
+  const plain: unknown = JSON.parse(text);
+  if (!/\d{16}/.test(text)) return plain;
+  const marked = text.replace(STRING_OR_NUMBER, (token) =>
+    /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${MARK}${token}"` : token,
+  );
+  if (marked.length === text.length) return plain;
+  return JSON.parse(marked, (_, value: unknown) =>
+    typeof value === 'string' && value.startsWith(MARK) ? BigInt(value.slice(MARK.length)) : value,
+  );
+}
+
+/** Writes a bigint as a number, and refuses what JSON.stringify would turn into `null` or `{}`. */
+export function stringify(root: unknown): string {
+  const text = JSON.stringify(root, (_, value: unknown) => {
+    if (typeof value === 'number' && !Number.isFinite(value)) throw new TypeError(`JSON cannot hold ${value}`);
+    if (value instanceof Promise || value instanceof Map || value instanceof Set || value instanceof Blob) {
+      throw new TypeError(`JSON cannot hold a ${value.constructor.name}`);
+    }
+    return typeof value === 'bigint' ? `${MARK}${value}` : value;
+  }) as string | undefined;
+  if (text === undefined) throw new TypeError(`JSON cannot hold a value of the type ${typeof root}`);
+  return text.replace(MARKED, '$1');
+}

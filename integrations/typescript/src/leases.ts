@@ -1,0 +1,177 @@
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { HadronError, InvalidError } from './errors.js';
+import { duration } from './records.js';
+import type { Transport } from './transport.js';
+import { Bell } from './waiting.js';
+import type * as wire from './wire.js';
+
+const BATCH_CHARACTERS = 400 << 10;
+const BATCH_ITEMS = 1000;
+/** How long after its lease a verdict is still offered. A late result ends a parked stage. */
+const LATEST_VERDICT_MS = 600_000;
+
+/** One attempt. `firstMs` is the time that it has now, and `lengthMs` the time that each renewal asks for. */
+export class Lease {
+  readonly started = performance.now();
+  readonly interrupt = new AbortController();
+  expires: number;
+  due: number;
+  /** A ticket works only for its caller, and a rotated token may be another caller. */
+  token?: string;
+  verdict?: string;
+  alone = false;
+  replaced = false;
+  cancelling = false;
+  lost = false;
+
+  constructor(
+    readonly name: string,
+    readonly ticket: string,
+    firstMs: number,
+    readonly lengthMs: number,
+  ) {
+    this.expires = this.started + Math.max(firstMs, lengthMs);
+    this.due = this.started + Math.min(Math.max(firstMs / 3, 30), 1000);
+  }
+
+  item(verdict: object): string {
+    return JSON.stringify({ ticket: this.ticket, ...verdict });
+  }
+}
+
+/**
+ * Renews the leases of one worker, and delivers its verdicts. One request is under way, so verdicts gather into
+ * batches, and none races with its own renewal.
+ */
+export class Leases {
+  readonly open = new Set<Lease>();
+  readonly #transport: Transport;
+  readonly #renewForMs: number;
+  readonly #changed = new Bell();
+  #closed = false;
+
+  constructor(transport: Transport, renewForMs: number) {
+    this.#transport = transport;
+    this.#renewForMs = renewForMs;
+  }
+
+  add(lease: Lease): void {
+    this.open.add(lease);
+    this.#changed.ring();
+  }
+
+  settle(lease: Lease, verdict: string): void {
+    lease.verdict ??= verdict;
+    lease.due = performance.now();
+    this.#changed.ring();
+  }
+
+  lose(lease: Lease, why: string): void {
+    if (lease.lost || lease.verdict) return;
+    const message = `${lease.name} has lost its lease, and may run elsewhere: ${why}`;
+    lease.lost = true;
+    lease.interrupt.abort(new HadronError('STALE_DELIVERY', message));
+    this.#transport.log.warn(message);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#changed.ring();
+  }
+
+  async run(onSettled: () => void): Promise<void> {
+    for (let failures = 0; !this.#closed; await nextTurn()) {
+      const waiting = [...this.open].filter((each) => each.verdict || !each.lost).sort((a, b) => a.due - b.due);
+      const [first] = waiting;
+      if (!first || first.due > performance.now()) {
+        await this.#changed.wait(first && first.due - performance.now());
+        continue;
+      }
+      const batch = this.#batch(first, waiting);
+      try {
+        await this.#send(batch, first.token ?? (await this.#transport.token()));
+        failures = 0;
+      } catch (error) {
+        if (!(error instanceof HadronError)) throw error;
+        this.#failed(batch, error);
+        const pauseMs = error instanceof InvalidError ? 0 : this.#transport.pauseMs(error, ++failures);
+        await sleep(pauseMs, undefined, { ref: false });
+      }
+      onSettled();
+    }
+  }
+
+  #batch(first: Lease, waiting: Lease[]): Map<Lease, string> {
+    const batch = new Map<Lease, string>();
+    const now = performance.now();
+    let size = 0;
+    for (const lease of waiting.slice(0, first.alone ? 1 : BATCH_ITEMS)) {
+      if (lease.due > now + 20) break;
+      // An extension never shortens a lease, so the least one only asks whether the lease still holds.
+      const moreMs = now - lease.started < this.#renewForMs ? lease.lengthMs : 1;
+      const item = lease.verdict ?? lease.item({ extend: duration(moreMs) });
+      if (lease === first || (lease.token === first.token && !lease.alone && size + item.length <= BATCH_CHARACTERS)) {
+        batch.set(lease, item);
+        size += item.length;
+        lease.due = now + (lease.verdict ? 200 : Math.min(lease.lengthMs / 3, 1000));
+      }
+    }
+    return batch;
+  }
+
+  async #send(batch: Map<Lease, string>, token: string): Promise<void> {
+    const sentAt = performance.now();
+    const body = `[${[...batch.values()].join()}]`;
+    const { json, node } = await this.#transport.send<wire.SettleResult[]>({ path: '/settle', body }, token, 2);
+    const results = new Map(json.map((result) => [result.ticket, result]));
+    for (const [lease, item] of batch) {
+      const { result = 'UNKNOWN', message = '', cancelling = false, noticesDropped } = results.get(lease.ticket) ?? {};
+      const why = `${result} ${message}`.trimEnd();
+      if (result === 'UNAVAILABLE' || result === 'UNKNOWN') {
+        node.failed();
+        this.#transport.warn(result, `verdicts and renewals wait: ${why}`);
+      } else if (result === 'INVALID_REQUEST') {
+        this.#refused(lease, item, why);
+      } else if (item === lease.verdict) {
+        this.#end(lease, result === 'OK' ? undefined : why);
+        if (noticesDropped) this.#transport.log.warn(`${lease.name} is done, but its notices were dropped`);
+      } else if (result === 'OK') {
+        lease.expires = Math.max(lease.expires, sentAt + lease.lengthMs);
+        lease.cancelling = cancelling;
+      } else {
+        this.lose(lease, sentAt - lease.started < this.#renewForMs ? why : 'it has run for longer than renewForMs');
+      }
+    }
+  }
+
+  #failed(batch: Map<Lease, string>, error: HadronError): void {
+    for (const [lease, item] of batch) {
+      if (error instanceof InvalidError) {
+        // One bad item refuses the whole request.
+        lease.alone = true;
+        if (batch.size === 1) this.#refused(lease, item, error.message);
+        continue;
+      }
+      this.#transport.warn(error.code, `verdicts and renewals wait: ${error.toString()}`);
+      if (error.status === 401) lease.token = undefined;
+      if (lease.verdict && performance.now() > lease.expires + LATEST_VERDICT_MS) this.#end(lease, error.message);
+    }
+  }
+
+  #refused(lease: Lease, item: string, why: string): void {
+    if (item !== lease.verdict) return this.lose(lease, why);
+    if (lease.replaced) return this.#end(lease, why);
+    this.#transport.log.error(`${lease.name} has failed, because its result was refused: ${why}`);
+    lease.verdict = lease.item({ fail: reason(why) });
+    lease.replaced = true;
+  }
+
+  #end(lease: Lease, why?: string): void {
+    if (why) this.#transport.log.warn(`${lease.name} may come again, because its verdict was not confirmed: ${why}`);
+    this.open.delete(lease);
+  }
+}
+
+export function reason(text: string): string {
+  return text.slice(0, 1000).toWellFormed() || 'no reason was given';
+}

@@ -1,0 +1,73 @@
+/** Takes the client's remarks. `console` and the usual loggers fit. */
+export interface Logger {
+  warn(message: string): void;
+  error(message: string): void;
+}
+
+export interface ClientOptions {
+  /** A token, or a function that is asked before each request. Default: HADRON_TOKEN. */
+  token?: string | (() => string | Promise<string>);
+  /** Is read before each request. Default: HADRON_TOKEN_FILE. */
+  tokenFile?: string;
+  /** A PEM file with the trusted authorities. Default: HADRON_CA, or those of Node.js. */
+  caFile?: string;
+  /** The client's certificate. Default: HADRON_CLIENT_CERT. */
+  certFile?: string;
+  /** Its key. Default: HADRON_CLIENT_KEY. */
+  keyFile?: string;
+  /** How long a call tries. Default: 30 seconds. */
+  timeoutMs?: number;
+  /** Default: `console`. */
+  logger?: Logger;
+}
+
+export interface PublishOptions {
+  /** Default: `majority`. */
+  acks?: 'write' | 'majority' | 'all';
+  /** Groups get the records only after this time. */
+  delayMs?: number;
+}
+
+export interface BatchOptions extends PublishOptions {
+  /** All records appear, or none. */
+  atomic?: boolean;
+}
+
+export interface ReadOptions {
+  /** An offset, a time, or an age such as `15m`. Default: the first record. */
+  start?: string | number | Date;
+  partition?: number;
+  key?: string;
+  type?: string;
+}
+
+export interface ApplyOptions {
+  /** Of documents that name none. */
+  namespace?: string;
+  /** The objects that may lose data, such as `Stream/shop/orders`. */
+  allowDataLoss?: string[];
+}
+
+export interface HandlerOptions {
+  /** The most handlers that run at a time. Default: 1. */
+  concurrency?: number;
+  /** How long the lease of a running handler is renewed. Default: one hour. */
+  renewForMs?: number;
+}
+
+export interface ConsumeOptions extends HandlerOptions {
+  /** The messages of a dead consumer come again after this time. Default: 30 seconds. */
+  leaseMs?: number;
+}
+
+export interface StageOptions extends HandlerOptions {
+  /** The worker's name in timelines. Default: the host and the process id. */
+  name?: string;
+}
+
+export interface RunOptions {
+  /** The time that running handlers get after a stop. Default: 20 seconds. */
+  graceMs?: number;
+  /** Stops the handlers. With it, SIGTERM and SIGINT are left to the program. */
+  signal?: AbortSignal;
+}

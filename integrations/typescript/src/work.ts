@@ -1,0 +1,121 @@
+import { Lease } from './leases.js';
+import { asEvent, encode, mapValues, StoredRecord } from './records.js';
+import type * as wire from './wire.js';
+
+/** Values or events by the names of the outputs. An array is a `many` output. */
+export type Outputs = Record<string, unknown>;
+
+/** A record that a group has delivered. */
+export class Message extends StoredRecord {
+  /** Counts from 1. */
+  readonly attempt: number;
+  readonly #lease: Lease;
+
+  /** @internal */
+  constructor(data: wire.ReceivedMessage, leaseMs: number) {
+    super(data);
+    this.attempt = data.attempt;
+    this.#lease = new Lease(`message ${this.stream}/${this.partition}/${this.offset}`, data.ticket, leaseMs, leaseMs);
+  }
+
+  /** Aborts when the lease is lost, so that another consumer may have the message. */
+  get signal(): AbortSignal {
+    return this.#lease.interrupt.signal;
+  }
+
+  /** @internal A field would show the token in a log of the message. */
+  get lease(): Lease {
+    return this.#lease;
+  }
+
+  /** @internal */
+  verdict(): object {
+    return { ack: true };
+  }
+}
+
+/** A stage's work for one instance. */
+export class Task {
+  readonly pipeline: string;
+  readonly stage: string;
+  readonly instance: string;
+  /** Counts from 1. */
+  readonly attempt: number;
+  /** The same in all attempts. Give it to other systems. */
+  readonly idempotencyKey: string;
+  /** The event that has started the instance. */
+  readonly root: StoredRecord;
+  /** Single outputs of earlier stages, by names such as `charge.paid`. */
+  readonly inputs: Record<string, StoredRecord> = {};
+  /** The outputs that are `many`, or come from an `each` stage. */
+  readonly inputLists: Record<string, StoredRecord[]> = {};
+  /** In an `each` stage: the record at `index` of the list. */
+  readonly item?: StoredRecord;
+  readonly index?: number;
+  /** Why an `onFailure` stage runs. */
+  readonly cause?: wire.TaskLineCause;
+  readonly #lease: Lease;
+  readonly #notices: object[] = [];
+
+  /** @internal */
+  constructor(data: wire.ReceivedTask) {
+    this.pipeline = data.pipeline;
+    this.stage = data.stage;
+    this.instance = data.instance;
+    this.attempt = data.attempt;
+    this.idempotencyKey = data.idempotencyKey;
+    this.root = new StoredRecord(data.root);
+    for (const [name, input] of Object.entries(data.inputs)) {
+      if (Array.isArray(input)) this.inputLists[name] = input.map((each) => new StoredRecord(each));
+      else this.inputs[name] = new StoredRecord(input);
+    }
+    this.item = data.item && new StoredRecord(data.item);
+    this.index = data.index;
+    this.cause = data.cause;
+    // The deadline is by another machine's clock, so it only counts within bounds.
+    const leftMs = Date.parse(data.deadline) - Date.now();
+    const name = `task ${this.pipeline}/${this.stage} ${this.instance}`;
+    this.#lease = new Lease(name, data.ticket, leftMs, Math.min(Math.max(leftMs, 10_000), 60_000));
+    this.#lease.cancelling = data.cancelling;
+  }
+
+  /** Aborts when the lease is lost, so that another worker may have the task. */
+  get signal(): AbortSignal {
+    return this.#lease.interrupt.signal;
+  }
+
+  /** Whether the instance is being cancelled. Return the outputs if any attempt has had its effect. */
+  get cancelling(): boolean {
+    return this.#lease.cancelling;
+  }
+
+  /** Adds a topic message, which is sent if the attempt succeeds. */
+  notice(topic: string, value: unknown): void {
+    this.#notices.push({ topic, ...output(value, topic) });
+  }
+
+  /** @internal */
+  get lease(): Lease {
+    return this.#lease;
+  }
+
+  /** @internal */
+  verdict(result: unknown = {}): object {
+    if (Object.prototype.toString.call(result) !== '[object Object]') {
+      throw new TypeError('a stage returns an object with its outputs, or nothing');
+    }
+    const outputs = mapValues(result as Outputs, (value, name) =>
+      Array.isArray(value) ? value.map((each) => output(each, name)) : output(value, name),
+    );
+    return { outputs, notices: this.#notices };
+  }
+}
+
+function output(value: unknown, name: string): object {
+  if (value == null) {
+    // A failed lookup must not choose a branch, or delete a key.
+    throw new TypeError(`the output ${name} is ${value}: leave it out, or use new HadronEvent(null) for no value`);
+  }
+  const event = asEvent(value);
+  return { ...encode(event), type: event.fields.type };
+}

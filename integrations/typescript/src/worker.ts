@@ -1,0 +1,149 @@
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { inspect, types } from 'node:util';
+import { HadronError, Reject, Retry, UnavailableError } from './errors.js';
+import { Leases, reason } from './leases.js';
+import type { Request, Transport } from './transport.js';
+import { Bell } from './waiting.js';
+import type { Message, Task } from './work.js';
+
+export interface Subscription<Data = unknown, Work = Message | Task> extends Request {
+  concurrency: number;
+  renewForMs: number;
+  parse(this: void, data: Data): Work;
+  handler(this: void, work: Work): unknown;
+}
+
+/** Receives for one handler, and runs it. */
+export class Worker {
+  readonly leases: Leases;
+  receiving = Promise.resolve();
+  readonly #transport: Transport;
+  readonly #subscription: Subscription;
+  readonly #freed = new Bell();
+  #running = 0;
+  #stopping = false;
+  #closed = false;
+
+  constructor(transport: Transport, subscription: Subscription) {
+    this.leases = new Leases(transport, subscription.renewForMs);
+    this.#transport = transport;
+    this.#subscription = subscription;
+  }
+
+  /** Ends after a stop, when all attempts are settled. */
+  async run(onFailure: (error: unknown) => void): Promise<void> {
+    this.leases.run(() => this.#freed.ring()).catch(onFailure);
+    this.receiving = this.#receive().catch(onFailure);
+    await this.receiving;
+    while (this.leases.open.size > 0 && !this.#closed) await this.#freed.wait();
+  }
+
+  watch(): void {
+    const now = performance.now();
+    for (const lease of this.leases.open) {
+      if (!lease.verdict && lease.lost && now > lease.expires + 10_000) {
+        this.#transport.warn('hung', `${lease.name} still runs without a lease, and keeps other work waiting`);
+      } else if (now > lease.expires) {
+        this.leases.lose(lease, 'no node has renewed it in time');
+      }
+    }
+  }
+
+  stop(): void {
+    this.#stopping = true;
+    this.#freed.ring();
+  }
+
+  /** Fails the running attempts, so that their work need not wait for the end of its leases. */
+  abandon(): void {
+    for (const lease of this.leases.open) {
+      this.leases.lose(lease, 'the worker stops');
+      this.leases.settle(lease, lease.item({ fail: 'the worker stopped before the handler had ended' }));
+    }
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.leases.close();
+    this.stop();
+  }
+
+  async #receive(): Promise<void> {
+    const { path, concurrency } = this.#subscription;
+    let [failures, refusals, bearableUntil, resumeAt] = [0, 0, 0, 0];
+    // The turn lets quick handlers end, so that one request serves them all.
+    for (; !this.#stopping; await nextTurn()) {
+      // Work is received only for free handlers, and only while few verdicts are unconfirmed.
+      const room = Math.min(concurrency - this.#running, 2 * concurrency - this.leases.open.size, 1000);
+      if (room === 0 || performance.now() < resumeAt) {
+        await this.#freed.wait(room === 0 ? Infinity : resumeAt - performance.now());
+        continue;
+      }
+      try {
+        await this.#poll(room);
+        failures = refusals = 0;
+        bearableUntil = performance.now() + this.#transport.timeoutMs;
+      } catch (error) {
+        if (!(error instanceof HadronError)) throw error;
+        // With 413, one item was too large, and the node has failed its attempt.
+        const passes = error instanceof UnavailableError || error.status === 413 || error.status === 500;
+        refusals = passes ? 0 : refusals + 1;
+        // A worker that has run bears a refusal for a while: its next token may be on its way.
+        if (refusals >= this.#transport.nodes.length && performance.now() > bearableUntil) throw error;
+        this.#transport.warn(error.code, `${path}: trying again after: ${error.toString()}`);
+        resumeAt = performance.now() + this.#transport.pauseMs(error, ++failures);
+      }
+    }
+  }
+
+  async #poll(max: number): Promise<void> {
+    const { path, query, parse } = this.#subscription;
+    // A poll is short, so that a stop can wait for it. Breaking it off could lose an answer, and with it attempts.
+    const request = { path: `${path}/receive`, query: { ...query, max, wait: '1s' }, body: '' };
+    const token = await this.#transport.token();
+    const received = (await this.#transport.send<unknown[]>(request, token, 3)).json.map(parse);
+    for (const { lease } of received) {
+      lease.token = token;
+      this.leases.add(lease);
+    }
+    let pausedAt = performance.now();
+    for (const work of received) {
+      if (performance.now() - pausedAt > 200) {
+        // The handlers compute without a break. Verdicts and renewals must get through between them.
+        await sleep(20);
+        pausedAt = performance.now();
+      }
+      if (!this.#closed) void this.#handle(work);
+    }
+  }
+
+  async #handle(work: Message | Task): Promise<void> {
+    const { lease } = work;
+    const { handler } = this.#subscription;
+    this.#running++;
+    try {
+      if (lease.lost) throw new Retry('the lease ended before the handler began');
+      const result = await handler(work);
+      if (result instanceof Error) throw result;
+      if (types.isGeneratorObject(result)) throw new TypeError('the handler is a generator, so its code has not run');
+      this.leases.settle(lease, lease.item(work.verdict(result)));
+    } catch (error) {
+      this.leases.settle(lease, lease.item(this.#verdictOf(error, work)));
+    } finally {
+      this.#running--;
+      this.#freed.ring();
+    }
+  }
+
+  #verdictOf(error: unknown, { lease, attempt }: Message | Task): object {
+    if (error instanceof Reject) return { reject: reason(error.message) };
+    if (error instanceof Retry) {
+      return error.delay ? { retryAfter: error.delay, reason: reason(error.message) } : { fail: reason(error.message) };
+    }
+    // Only the stack: the fields of an HTTP library's error often hold credentials.
+    const [why, stack] = error instanceof Error ? [String(error), error.stack] : [inspect(error)];
+    const interrupted = lease.lost && [error, (error as Error | null)?.cause].includes(lease.interrupt.signal.reason);
+    if (!interrupted) this.#transport.log.error(`${lease.name} has failed in attempt ${attempt}: ${stack ?? why}`);
+    return { fail: reason(why) };
+  }
+}

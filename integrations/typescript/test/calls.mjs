@@ -1,0 +1,48 @@
+// Plays the calls of ClientCallsTest: a command on each line in, its result on a line out.
+import { createInterface } from 'node:readline';
+import { Hadron, HadronError, HadronEvent } from 'hadron-client';
+
+const app = new Hadron(undefined, { timeoutMs: 1000 * Number(process.argv[2]) });
+const range = (count = '') => [...Array(Number(count)).keys()];
+
+async function read(stream = '', start = 'first') {
+  const records = [];
+  for await (const record of app.read(stream, { start })) records.push(record);
+  return records;
+}
+
+async function call(command = '', target = '', text = '') {
+  switch (command) {
+    case 'apply':
+      await app.apply(text, { namespace: target });
+      return 'applied';
+    case 'publish':
+      return (await app.publish(target, text)).offset;
+    case 'batch':
+      return (await app.publishBatch(target, range(text), { atomic: true })).length;
+    case 'burst':
+      return (await Promise.all(range(text).map((n) => app.publish(target, n)))).length;
+    case 'sum':
+      return (await read(target, text)).reduce((sum, record) => sum + Number(record.json()), 0);
+    case 'copy':
+      return (await app.publishBatch(text, (await read(target)).map((x) => new HadronEvent(x.value, x)))).length;
+    case 'rewrite':
+      return (await app.publish(text, (await read(target))[0]?.json(), { type: 'order.copied' })).offset;
+    case 'nan':
+      return app.publish(target, { total: NaN });
+  }
+  throw new Error(command);
+}
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const [command, target, ...words] = line.split(' ');
+  try {
+    console.log(`= ${await call(command, target, words.join(' '))}`);
+  } catch (error) {
+    if (error instanceof HadronError) {
+      const details = [...error.problems.map((problem) => problem.line), ...error.receipts.map((x) => (x ? 1 : 0))];
+      console.log(['=', error.name, error.code, error.outcome, ...details].join(' '));
+    } else if (error instanceof TypeError) console.log('= refused');
+    else throw error;
+  }
+}
