@@ -57,7 +57,7 @@ install_test_programs() {
     { command -v gcc > /dev/null && [ -f /usr/include/dlfcn.h ]; } || missing+=(gcc libc6-dev)
     command -v npm > /dev/null || missing+=(npm)
     command -v chromium > /dev/null || missing+=(chromium)
-    command -v python3 > /dev/null || missing+=(python3)
+    python3 -m pip --version > /dev/null 2>&1 || missing+=(python3 python3-pip)
     /usr/bin/python3 -c 'import confluent_kafka' 2> /dev/null || missing+=(python3-confluent-kafka)
     command -v shellcheck > /dev/null || missing+=(shellcheck)
     [ -x /usr/sbin/mariadbd ] || missing+=(mariadb-server)
@@ -74,6 +74,8 @@ install_test_programs() {
     from_conda moto moto_server moto=5.1.22 flask flask-cors || return 1
     # The S3 server for backups. It checks signatures, which moto does not.
     from_conda minio minio 'minio-server>=2025' || return 1
+    # Debian 12 has no Ruff.
+    from_conda linters mypy ruff=0.16.9 mypy=2.3.0 python=3.11 || return 1
 
     for folder in "${NPM_PROJECTS[@]}"; do
         [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ] ||
@@ -81,4 +83,4 @@ install_test_programs() {
     done
 }
 
-NPM_PROJECTS=(tests/emulators tests/issuer tests/kafka-clients/programs/kafkajs tests/lint)
+NPM_PROJECTS=(integrations/typescript tests/emulators tests/issuer tests/kafka-clients/programs/kafkajs tests/lint)
