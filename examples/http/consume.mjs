@@ -1,14 +1,12 @@
-// Consumes orders as the group billing, and acks each after its work.
-import { namespace, serve } from './hadron.mjs';
+// Consumes orders as the group billing.
+import { Hadron } from 'hadron-client';
 
-/**
- * @param {import('./hadron.mjs').Message} message
- * @returns {import('./hadron.mjs').Verdict}
- */
-function bill(message) {
-  const order = JSON.parse(message.value);
+const app = new Hadron();
+
+app.consume('billing', (message) => {
+  /** @type {{id: number}} */
+  const order = message.json();
   console.log(`billed order ${order.id}`);
-  return { ack: true };
-}
+});
 
-await serve(`/groups/${namespace}/billing`, 10, bill);
+await app.run();

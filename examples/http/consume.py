@@ -1,14 +1,13 @@
-"""Consumes orders as the group billing, and acks each after its work."""
+"""Consumes orders as the group billing."""
 
-import json
+from hadron import Hadron, Message
 
-from hadron import NAMESPACE, Json, serve
-
-
-def bill(message: Json) -> Json:
-    order = json.loads(message["value"])
-    print(f"billed order {order['id']}", flush=True)
-    return {"ack": True}
+app = Hadron()
 
 
-serve(f"/groups/{NAMESPACE}/billing", 10, bill)
+@app.consume("billing", concurrency=8)
+async def bill(message: Message) -> None:
+    print(f"billed order {message.json()['id']}")
+
+
+app.run()

@@ -1,11 +1,11 @@
-// Publishes three orders in one request.
-import { namespace, post } from './hadron.mjs';
+// Creates the shop, and publishes three orders in one request.
+import { readFile } from 'node:fs/promises';
+import { Hadron, HadronEvent } from 'hadron-client';
 
-const lines = [1, 2, 3].map((id) => JSON.stringify({ key: `c${id}`, value: { id, cents: 100 * id } }));
+const app = new Hadron();
+await app.apply(await readFile(new URL('shop.yaml', import.meta.url), 'utf8'));
 
-// A repeated request may store its records twice.
-/** @type {{partition: number, offset: number}[]} */
-const receipts = await post(`/streams/${namespace}/orders/records`, lines.join('\n'), 'application/x-ndjson');
-for (const receipt of receipts) {
+const orders = [1, 2, 3].map((id) => new HadronEvent({ id, cents: 100 * id }, { key: `c${id}` }));
+for (const receipt of await app.publishBatch('orders', orders)) {
   console.log(`published at ${receipt.partition}/${receipt.offset}`);
 }

@@ -1,12 +1,11 @@
-"""Publishes three orders in one request."""
+"""Creates the shop, and publishes three orders in one request."""
 
-import json
+from pathlib import Path
 
-from hadron import NAMESPACE, post
+from hadron import Event, Hadron
 
-lines = [json.dumps({"key": f"c{n}", "value": {"id": n, "cents": 100 * n}}) for n in (1, 2, 3)]
-
-# A repeated request may store its records twice.
-receipts = post(f"/streams/{NAMESPACE}/orders/records", "\n".join(lines), "application/x-ndjson")
-for receipt in receipts:
-    print(f"published at {receipt['partition']}/{receipt['offset']}")
+with Hadron() as app:
+    app.apply(Path(__file__).with_name("shop.yaml").read_text())
+    orders = [Event({"id": n, "cents": 100 * n}, key=f"c{n}") for n in (1, 2, 3)]
+    for receipt in app.publish_batch("orders", orders):
+        print(f"published at {receipt.partition}/{receipt.offset}")

@@ -1,17 +1,16 @@
 // Works on the stage charge of the pipeline fulfil.
-import { namespace, serve } from './hadron.mjs';
+import { Hadron, HadronEvent, Reject } from 'hadron-client';
 
-/**
- * @param {import('./hadron.mjs').Task} task
- * @returns {import('./hadron.mjs').Verdict}
- */
-function charge(task) {
-  const order = JSON.parse(task.root.value);
-  if (order.cents <= 0) return { reject: 'nothing to charge' };
+const app = new Hadron();
+
+app.stage('fulfil', 'charge', (task) => {
+  /** @type {{id: number, cents: number}} */
+  const order = task.root.json();
+  if (order.cents <= 0) throw new Reject('nothing to charge');
   // All attempts have the same idempotency key, so a payment service can charge once.
   const payment = { order: order.id, reference: task.idempotencyKey };
   console.log(`charged order ${order.id}`);
-  return { outputs: { paid: { key: task.root.key, value: payment } } };
-}
+  return { paid: new HadronEvent(payment, { key: task.root.key }) };
+});
 
-await serve(`/pipelines/${namespace}/fulfil/stages/charge`, 1, charge);
+await app.run();

@@ -1,18 +1,19 @@
 """Works on the stage charge of the pipeline fulfil."""
 
-import json
+from hadron import Event, Hadron, Reject, Task
 
-from hadron import NAMESPACE, Json, serve
+app = Hadron()
 
 
-def charge(task: Json) -> Json:
-    order = json.loads(task["root"]["value"])
+@app.stage("fulfil", "charge")
+def charge(task: Task) -> dict[str, Event]:
+    order = task.root.json()
     if order["cents"] <= 0:
-        return {"reject": "nothing to charge"}
+        raise Reject("nothing to charge")
     # All attempts have the same idempotency key, so a payment service can charge once.
-    payment = {"order": order["id"], "reference": task["idempotencyKey"]}
-    print(f"charged order {order['id']}", flush=True)
-    return {"outputs": {"paid": {"key": task["root"]["key"], "value": payment}}}
+    payment = {"order": order["id"], "reference": task.idempotency_key}
+    print(f"charged order {order['id']}")
+    return {"paid": Event(payment, key=task.root.key)}
 
 
-serve(f"/pipelines/{NAMESPACE}/fulfil/stages/charge", 1, charge)
+app.run()
