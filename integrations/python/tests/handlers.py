@@ -20,7 +20,7 @@ def say(text: str) -> None:
 def begin(work: Message | Task) -> str:
     """A record misbehaves only once."""
     value = (work.root if isinstance(work, Task) else work).text()
-    again = value in seen
+    again = value in seen and value != "hold always"
     seen.add(value)
     say(f"{'again' if again else 'begun'} {value}")
     return f"second {value}" if again else value

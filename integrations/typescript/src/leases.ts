@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { HadronError, InvalidError } from './errors.js';
+import { SILENCE_MS } from './node.js';
 import { duration } from './records.js';
 import type { Transport } from './transport.js';
 import { Bell } from './waiting.js';
@@ -14,6 +15,7 @@ const LATEST_VERDICT_MS = 600_000;
 export class Lease {
   readonly started = performance.now();
   readonly interrupt = new AbortController();
+  readonly overdue: number;
   expires: number;
   due: number;
   /** A ticket works only for its caller, and a rotated token may be another caller. */
@@ -31,6 +33,7 @@ export class Lease {
     readonly lengthMs: number,
   ) {
     this.expires = this.started + Math.max(firstMs, lengthMs);
+    this.overdue = this.started + Math.max(firstMs, SILENCE_MS);
     this.due = this.started + Math.min(Math.max(firstMs / 3, 30), 1000);
   }
 

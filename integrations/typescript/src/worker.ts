@@ -41,10 +41,11 @@ export class Worker {
   watch(): void {
     const now = performance.now();
     for (const lease of this.leases.open) {
-      if (!lease.verdict && lease.lost && now > lease.expires + 10_000) {
-        this.#transport.warn('hung', `${lease.name} still runs without a lease, and keeps other work waiting`);
-      } else if (now > lease.expires) {
-        this.leases.lose(lease, 'no node has renewed it in time');
+      if (now > lease.expires) this.leases.lose(lease, 'no node has renewed it in time');
+      if (now > lease.overdue && !lease.verdict) {
+        const state = lease.lost ? 'without a lease' : 'and its lease is renewed for up to renewForMs';
+        const seconds = Math.round((now - lease.started) / 1000);
+        this.#transport.warn(this.#subscription.path, `${lease.name} still runs after ${seconds} s, ${state}`);
       }
     }
   }

@@ -16,7 +16,7 @@ async function handle(work) {
   console.log(seen.has(value) ? 'again' : 'begun', value);
   // A record misbehaves only once.
   if (seen.has(value)) return { out: `second ${value}` };
-  seen.add(value);
+  if (value !== 'hold always') seen.add(value);
   work.signal.addEventListener('abort', () => console.log('told'));
   while (value.startsWith('hold') && !existsSync('release')) {
     if ('root' in work && work.cancelling) {

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 
 from . import wire
 from ._errors import HadronError, InvalidError
+from ._node import SILENCE
 from ._records import duration, to_json
 from ._transport import Request, Transport, log
 
@@ -24,6 +25,7 @@ class Lease:
         self.length = length
         self.started = time.monotonic()
         self.expires = self.started + max(first, length)
+        self.overdue = self.started + max(first, SILENCE)
         self.due = self.started + min(max(first / 3, 0.03), 1)
         self.token: str | None = None
         """A ticket works only for its caller, and a rotated token may be another caller."""

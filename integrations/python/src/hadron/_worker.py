@@ -68,10 +68,12 @@ class Worker:
     def watch(self) -> None:
         now = time.monotonic()
         for lease in self.leases.all():
-            if lease.verdict is None and lease.lost and now > lease.expires + 10:
-                self._transport.warn("hung", f"{lease.name} still runs without a lease, and keeps other work waiting")
-            elif now > lease.expires:
+            if now > lease.expires:
                 lease.lose("no node has renewed it in time")
+            if now > lease.overdue and lease.verdict is None:
+                state = "without a lease" if lease.lost else "and its lease is renewed for up to renew_for"
+                text = f"{lease.name} still runs after {now - lease.started:.0f} s, {state}"
+                self._transport.warn(self._subscription.path, text)
 
     def abandon(self) -> None:
         """Fails the running attempts, so that their work need not wait for the end of its leases."""

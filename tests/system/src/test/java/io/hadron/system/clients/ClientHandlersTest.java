@@ -310,4 +310,7 @@ class ClientHandlersTest {
                 scene.start("handlers", "stage", scene.namespace, "{}")
                         .await("= NotFoundError UNKNOWN_PIPELINE DEFINITE"));
     }
+
+    @TestFactory
+    Stream<DynamicTest> aHandlerThatOutlastsItsFirstLeaseIsReported() { return all(scene -> consumer(scene, "{\"lease\":2}", "hold always").await("still runs after", "its lease is renewed")); }
 }
