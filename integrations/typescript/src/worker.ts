@@ -72,6 +72,7 @@ export class Worker {
   async #receive(): Promise<void> {
     const { path, concurrency } = this.#subscription;
     let [failures, refusals, bearableUntil, resumeAt] = [0, 0, 0, 0];
+    let served = false;
     // The turn lets quick handlers end, so that one request serves them all.
     for (; !this.#stopping; await nextTurn()) {
       // Work is received only for free handlers, and only while few verdicts are unconfirmed.
@@ -83,14 +84,13 @@ export class Worker {
       try {
         await this.#poll(room);
         failures = refusals = 0;
-        bearableUntil = performance.now() + this.#transport.timeoutMs;
+        served = true;
       } catch (error) {
         if (!(error instanceof HadronError)) throw error;
-        // With 413, one item was too large, and the node has failed its attempt.
-        const passes = error instanceof UnavailableError || error.status === 413 || error.status === 500;
-        refusals = passes ? 0 : refusals + 1;
+        if (refusals === 0) bearableUntil = performance.now() + (served ? this.#transport.timeoutMs : 0);
+        refusals = passes(error) ? 0 : refusals + 1;
         // A worker that has run bears a refusal for a while: its next token may be on its way.
-        if (refusals >= this.#transport.nodes.length && performance.now() > bearableUntil) throw error;
+        if (refusals >= this.#transport.nodes.length && performance.now() >= bearableUntil) throw error;
         this.#transport.warn(error.code, `${path}: trying again after: ${error.toString()}`);
         resumeAt = performance.now() + this.#transport.pauseMs(error, ++failures);
       }
@@ -147,4 +147,9 @@ export class Worker {
     if (!interrupted) this.#transport.log.error(`${lease.name} has failed in attempt ${attempt}: ${stack ?? why}`);
     return { fail: reason(why) };
   }
+}
+
+/** With 413, the node has failed the attempt of one large item. A mirror waits for its promotion or restore. */
+function passes(error: HadronError): boolean {
+  return error instanceof UnavailableError || [413, 500].includes(error.status ?? 0) || error.code === 'READ_ONLY_MIRROR';
 }

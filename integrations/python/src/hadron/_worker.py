@@ -98,8 +98,8 @@ class Worker:
 
     def _receive(self) -> None:
         failures = refusals = 0
-        bearable_until = float("-inf")
-        resume_at = time.monotonic()
+        served = False
+        bearable_until = resume_at = time.monotonic()
         while not self._stopping() and not self._closed:
             with self._freed:
                 if time.monotonic() < resume_at or not self._room():
@@ -110,14 +110,14 @@ class Worker:
             try:
                 self._poll()
                 failures = refusals = 0
-                bearable_until = time.monotonic() + self._transport.timeout
+                served = True
             except HadronError as error:
                 failures += 1
-                # With 413, one item was too large, and the node has failed its attempt.
-                passes = isinstance(error, UnavailableError) or error.status in (413, 500)
-                refusals = 0 if passes else refusals + 1
+                if not refusals:
+                    bearable_until = time.monotonic() + (self._transport.timeout if served else 0)
+                refusals = 0 if _passes(error) else refusals + 1
                 # A worker that has run bears a refusal for a while: its next token may be on its way.
-                if refusals >= len(self._transport.nodes) and time.monotonic() > bearable_until:
+                if refusals >= len(self._transport.nodes) and time.monotonic() >= bearable_until:
                     raise
                 self._transport.warn(error.code, f"{self._subscription.path}: trying again after: {error}")
                 resume_at = time.monotonic() + self._transport.pause(error, failures)
@@ -185,3 +185,8 @@ class Worker:
             verdict = lease.item({"fail": reason("".join(traceback.format_exception_only(error)).strip())})
         self.leases.settle(lease, verdict)
         self._wake(ended=1)
+
+
+def _passes(error: HadronError) -> bool:
+    """With 413, the node has failed the attempt of one large item. A mirror waits for its promotion or restore."""
+    return isinstance(error, UnavailableError) or error.status in (413, 500) or error.code == "READ_ONLY_MIRROR"
