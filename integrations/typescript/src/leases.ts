@@ -8,6 +8,7 @@ import type * as wire from './wire.js';
 
 const BATCH_CHARACTERS = 400 << 10;
 const BATCH_ITEMS = 1000;
+const TOO_LARGE = 'the result has more than the 4 MiB that HTTP carries';
 /** How long after its lease a verdict is still offered. A late result ends a parked stage. */
 const LATEST_VERDICT_MS = 600_000;
 
@@ -152,7 +153,7 @@ export class Leases {
       if (error instanceof InvalidError) {
         // One bad item refuses the whole request.
         lease.alone = true;
-        if (batch.size === 1) this.#refused(lease, item, error.message);
+        if (batch.size === 1) this.#refused(lease, item, error.code === 'TOO_LARGE' ? TOO_LARGE : error.message);
         continue;
       }
       this.#transport.warn(error.code, `verdicts and renewals wait: ${error.toString()}`);

@@ -12,6 +12,7 @@ from ._transport import Request, Transport, log
 
 _BATCH_BYTES = 400 << 10
 _BATCH_ITEMS = 1000
+_TOO_LARGE = "the result has more than the 4 MiB that HTTP carries"
 _LATEST_VERDICT = 600
 """Seconds after the lease in which a verdict is still offered. A late result ends a parked stage."""
 
@@ -91,7 +92,7 @@ class Leases:
                 for lease, item in batch.items():
                     lease.alone = True
                     if len(batch) == 1:
-                        self._refused(lease, item, error.message)
+                        self._refused(lease, item, _TOO_LARGE if error.code == "TOO_LARGE" else error.message)
             except HadronError as error:
                 self._transport.warn(error.code, f"verdicts and renewals wait: {error}")
                 for lease in batch:

@@ -115,7 +115,7 @@ class ClientHandlersTest {
             assertTimeline(scene, 0, "PARKED", "no such card");
             assertTimeline(scene, 1, "half a character");
             assertTimeline(scene, 2, "type must be a string");
-            assertTimeline(scene, 4, "8 MiB");
+            assertTimeline(scene, 4, "the result has more than the 4 MiB");
         });
     }
 
