@@ -30,8 +30,12 @@ def call(command: str, target: str, text: str) -> object:
             return len(app.publish_batch(text, copies))
         case "rewrite":
             return app.publish(text, next(app.read(target)).json(), type="order.copied").offset
-        case "nan":
-            return app.publish(target, {"total": float("nan")})
+        case "id":
+            return int(app.publish(target, "x", id=int(text)).duplicate)
+        case "unfit":
+            return app.publish(target, {"total": float("nan")} if text == "nan" else OSError(text))
+        case "misspell":
+            return app.publish(target, text, kye="k")  # type: ignore[call-arg]
     raise NotImplementedError(command)
 
 
@@ -41,5 +45,5 @@ for line in sys.stdin:
     except HadronError as error:
         lines = (problem["line"] for problem in error.problems)
         print("=", type(error).__name__, error.code, error.outcome, *lines, *(int(bool(x)) for x in error.receipts))
-    except ValueError:
+    except (TypeError, ValueError):
         print("= refused")

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { readTls, tokenSource } from './credentials.js';
 import { Node } from './node.js';
+import { checkNames } from './options.js';
 import type {
   ApplyOptions,
   BatchOptions,
@@ -28,6 +29,7 @@ export class Hadron {
 
   /** @param url The admin ports of some nodes, as an array or with commas. Default: HADRON_HTTP, or the local node. */
   constructor(url?: string | readonly string[], options: ClientOptions = {}) {
+    checkNames(options, 'token', 'tokenFile', 'caFile', 'certFile', 'keyFile', 'timeoutMs', 'logger');
     const { timeoutMs = 30_000, logger = console } = options;
     url ??= process.env.HADRON_HTTP || 'http://localhost:7480';
     const nodes = (typeof url === 'string' ? url.split(',') : url).map((each) => new Node(each, () => readTls(options)));
@@ -43,13 +45,15 @@ export class Hadron {
 
   /** Stores a value or a {@link HadronEvent}. It is never sent again if it may have been stored. */
   async publish(stream: string, value: unknown, options: EventFields & PublishOptions = {}): Promise<wire.ReceiptRow> {
+    const { acks, delayMs, ...fields } = options;
     const given = asEvent(value);
-    const event = new HadronEvent(given.value, { ...given.fields, ...options });
-    return (await this.publishBatch(stream, [event], options))[0]!;
+    const event = new HadronEvent(given.value, { ...given.fields, ...fields });
+    return (await this.publishBatch(stream, [event], { acks, delayMs }))[0]!;
   }
 
   /** Stores values or events, in one request of up to 8 MiB. */
   async publishBatch(stream: string, values: readonly unknown[], options: BatchOptions = {}): Promise<wire.ReceiptRow[]> {
+    checkNames(options, 'atomic', 'acks', 'delayMs');
     const { atomic, acks, delayMs } = options;
     const events = values.map(asEvent);
     if (events.length === 0) return [];
@@ -66,7 +70,9 @@ export class Hadron {
   }
 
   /** Yields the records up to the stream's end. */
-  async *read(stream: string, { start, partition, key, type }: ReadOptions = {}): AsyncGenerator<StoredRecord, void> {
+  async *read(stream: string, options: ReadOptions = {}): AsyncGenerator<StoredRecord, void> {
+    checkNames(options, 'start', 'partition', 'key', 'type');
+    const { start, partition, key, type } = options;
     const { log } = this.#transport;
     const path = `/streams/${pathOf(stream)}/records`;
     const from = start instanceof Date ? start.toISOString() : start;
@@ -83,12 +89,14 @@ export class Hadron {
 
   /** Creates or changes the objects of a YAML text, all or none. */
   async apply(documents: string, options: ApplyOptions = {}): Promise<wire.ChangeReport> {
+    checkNames(options, 'namespace', 'allowDataLoss');
     const request = { path: '/apply', query: { ...options }, body: documents, contentType: 'application/yaml' };
     return (await this.#transport.call<wire.ChangeReport>(request, { repeatable: true })).json;
   }
 
   /** Registers a handler for a group. A return acks the message, and an exception fails the attempt. */
   consume(group: string, handler: (message: Message) => unknown, options: ConsumeOptions = {}): this {
+    checkNames(options, 'concurrency', 'renewForMs', 'leaseMs');
     const { leaseMs = 30_000 } = options;
     const parse = (data: wire.ReceivedMessage) => new Message(data, leaseMs);
     return this.#add({ path: `/groups/${pathOf(group)}`, query: { lease: duration(leaseMs) }, parse, handler }, options);
@@ -101,6 +109,7 @@ export class Hadron {
     handler: (task: Task) => Outputs | void | Promise<Outputs | void>,
     options: StageOptions = {},
   ): this {
+    checkNames(options, 'concurrency', 'renewForMs', 'name');
     const { name = `${hostname().slice(0, 80)}-${process.pid}` } = options;
     const path = `/pipelines/${pathOf(pipeline)}/stages/${encodeURIComponent(stage)}`;
     return this.#add({ path, query: { name }, parse: (data: wire.ReceivedTask) => new Task(data), handler }, options);
@@ -121,6 +130,7 @@ export class Hadron {
    * outage. It fails with a HadronError for a lasting refusal, and if work was left unfinished.
    */
   async run(options: RunOptions = {}): Promise<void> {
+    checkNames(options, 'graceMs', 'signal');
     if (this.#running || this.#subscriptions.length === 0) throw new Error('the client runs already, or has no handler');
     const workers = this.#subscriptions.map((each) => new Worker(this.#transport, each));
     try {

@@ -1,3 +1,4 @@
+import { checkNames } from './options.js';
 import { duration } from './records.js';
 import type * as wire from './wire.js';
 
@@ -69,6 +70,7 @@ export class Retry extends Error {
 
   constructor(reason = 'the handler asked for a retry', options: ErrorOptions & { afterMs?: number } = {}) {
     super(reason, options);
+    checkNames(options, 'afterMs', 'cause');
     if (options.afterMs !== undefined) this.delay = duration(options.afterMs);
   }
 }

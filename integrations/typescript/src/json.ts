@@ -22,11 +22,16 @@ export function parse(text: string): unknown {
 export function stringify(root: unknown): string {
   const text = JSON.stringify(root, (_, value: unknown) => {
     if (typeof value === 'number' && !Number.isFinite(value)) throw new TypeError(`JSON cannot hold ${value}`);
-    if (value instanceof Promise || value instanceof Map || value instanceof Set || value instanceof Blob) {
-      throw new TypeError(`JSON cannot hold a ${value.constructor.name}`);
+    if (value !== null && typeof value === 'object' && !Array.isArray(value) && !isPlain(value)) {
+      throw new TypeError(`JSON cannot hold ${Object.prototype.toString.call(value)}`);
     }
     return typeof value === 'bigint' ? `${MARK}${value}` : value;
   }) as string | undefined;
   if (text === undefined) throw new TypeError(`JSON cannot hold a value of the type ${typeof root}`);
   return text.replace(MARKED, '$1');
+}
+
+/** False for objects whose contents are not their fields, such as maps, errors and promises. */
+export function isPlain(value: unknown): value is Record<string, unknown> {
+  return Object.prototype.toString.call(value) === '[object Object]';
 }

@@ -71,3 +71,10 @@ export interface RunOptions {
   /** Stops the handlers. With it, SIGTERM and SIGINT are left to the program. */
   signal?: AbortSignal;
 }
+
+/** @internal Without tsc, a misspelt `atomic` or `key` would be dropped in silence. */
+export function checkNames<T extends object>(options: T, ...known: (keyof T & string)[]): void {
+  if (typeof options !== 'object') throw new TypeError('the options are an object');
+  const unknown = Object.keys(options).find((name) => !(known as string[]).includes(name));
+  if (unknown) throw new TypeError(`unknown option ${unknown}; known are ${known.join(', ')}`);
+}

@@ -1,5 +1,6 @@
 import { isAnyArrayBuffer } from 'node:util/types';
 import { parse, stringify } from './json.js';
+import { checkNames } from './options.js';
 import type * as wire from './wire.js';
 
 type Content = string | Uint8Array | null;
@@ -23,7 +24,9 @@ export class HadronEvent {
   constructor(
     readonly value: unknown,
     readonly fields: EventFields = {},
-  ) {}
+  ) {
+    checkNames(fields, 'key', 'headers', 'type', 'id', 'timestamp');
+  }
 }
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });

@@ -1,3 +1,4 @@
+import { isPlain } from './json.js';
 import { Lease } from './leases.js';
 import { asEvent, encode, mapValues, StoredRecord } from './records.js';
 import type * as wire from './wire.js';
@@ -101,10 +102,8 @@ export class Task {
 
   /** @internal */
   verdict(result: unknown = {}): object {
-    if (Object.prototype.toString.call(result) !== '[object Object]') {
-      throw new TypeError('a stage returns an object with its outputs, or nothing');
-    }
-    const outputs = mapValues(result as Outputs, (value, name) =>
+    if (!isPlain(result)) throw new TypeError('a stage returns an object with its outputs, or nothing');
+    const outputs = mapValues(result, (value, name) =>
       Array.isArray(value) ? value.map((each) => output(each, name)) : output(value, name),
     );
     return { outputs, notices: this.#notices };

@@ -5,6 +5,9 @@ import { Hadron, HadronError, HadronEvent } from 'hadron-client';
 const app = new Hadron(undefined, { timeoutMs: 1000 * Number(process.argv[2]) });
 const range = (count = '') => [...Array(Number(count)).keys()];
 
+/** @param {import('hadron-client').StoredRecord} record */
+const copyOf = ({ value, key, headers, timestamp }) => new HadronEvent(value, { key, headers, timestamp });
+
 async function read(stream = '', start = 'first') {
   const records = [];
   for await (const record of app.read(stream, { start })) records.push(record);
@@ -25,11 +28,16 @@ async function call(command = '', target = '', text = '') {
     case 'sum':
       return (await read(target, text)).reduce((sum, record) => sum + Number(record.json()), 0);
     case 'copy':
-      return (await app.publishBatch(text, (await read(target)).map((x) => new HadronEvent(x.value, x)))).length;
+      return (await app.publishBatch(text, (await read(target)).map(copyOf))).length;
     case 'rewrite':
       return (await app.publish(text, (await read(target))[0]?.json(), { type: 'order.copied' })).offset;
-    case 'nan':
-      return app.publish(target, { total: NaN });
+    case 'id':
+      return Number((await app.publish(target, 'x', { id: BigInt(text) })).duplicate);
+    case 'unfit':
+      return app.publish(target, text === 'nan' ? { total: NaN } : new Error(text));
+    case 'misspell':
+      // @ts-expect-error Plain JavaScript has no such check.
+      return app.publish(target, text, { kye: 'k' });
   }
   throw new Error(command);
 }

@@ -79,10 +79,12 @@ class Hadron:
         key: str | bytes | None = None,
         type: str | None = None,
         headers: Mapping[str, Header] | None = None,
+        id: str | int | None = None,
+        timestamp: datetime | None = None,
         delay: float | None = None,
     ) -> Receipt:
         """Stores a value or an `Event`. It is never sent again if it may have been stored."""
-        given: dict[str, Any] = {"key": key, "type": type, "headers": headers}
+        given: dict[str, Any] = {"key": key, "type": type, "headers": headers, "id": id, "timestamp": timestamp}
         event = replace(as_event(value), **{name: each for name, each in given.items() if each is not None})
         return self.publish_batch(stream, [event], delay=delay)[0]
 

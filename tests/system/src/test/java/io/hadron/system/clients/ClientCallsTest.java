@@ -88,7 +88,6 @@ class ClientCallsTest {
                     """;
             scene.publish(json);
             Program calls = calls(scene);
-            assertThat(calls.ask("nan", scene.out, "-")).isEqualTo("refused");
             assertThat(calls.ask("rewrite", scene.in, scene.out))
                     .isEqualTo(scene.offsets(scene.out).getFirst());
             assertThat(scene.values(scene.out)).containsExactly(json);
@@ -248,5 +247,29 @@ class ClientCallsTest {
                                     .endsWith("DEFINITE");
                         })
                 .onClose(secure::close);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> nothingIsDroppedInSilence() {
+        return both(scene -> {
+            Program calls = calls(scene);
+            assertThat(calls.ask("unfit", scene.in, "nan")).isEqualTo("refused");
+            assertThat(calls.ask("unfit", scene.in, "error")).isEqualTo("refused");
+            assertThat(calls.ask("misspell", scene.in, "x")).isEqualTo("refused");
+            assertThat(scene.values(scene.in)).isEmpty();
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> anIdMakesARepetitionSafe() {
+        return both(scene -> {
+            scene.apply(
+                    "{kind: Stream, metadata: {name: rows}, spec: {type: OutTable, dedupe: {ids: integer}}}");
+            Program calls = calls(scene);
+            String rows = scene.namespace + "/rows";
+            assertThat(calls.ask("id", rows, "9007199254740992")).isEqualTo("0");
+            assertThat(calls.ask("id", rows, "9007199254740993")).isEqualTo("0");
+            assertThat(calls.ask("id", rows, "9007199254740993")).isEqualTo("1");
+        });
     }
 }

@@ -312,12 +312,19 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> aHandlerThatOutlastsItsFirstLeaseIsReported() { return all(scene -> consumer(scene, "{\"lease\":2}", "hold always").await("still runs after", "its lease is renewed")); }
+    Stream<DynamicTest> aHandlerThatOutlastsItsFirstLeaseIsReported() {
+        return all(scene ->
+                consumer(scene, "{\"lease\":2}", "hold always")
+                        .await("still runs after", "its lease is renewed"));
+    }
 
     @TestFactory
-    Stream<DynamicTest> aWorkerWaitsForAPromotionAndPassesALargeTask() { return all(scene -> {
-Relay relay = scene.relay();
-relay.once("/receive", _ -> Reply.error(409, "READ_ONLY_MIRROR", "DEFINITE", ""));
-relay.once("/receive", _ -> Reply.error(413, "TOO_LARGE", "DEFINITE", ""));
-worker(scene, "{}", "fine").await("begun fine"); }); }
+    Stream<DynamicTest> aWorkerWaitsForAPromotionAndPassesALargeTask() {
+        return all(scene -> {
+            Relay relay = scene.relay();
+            relay.once("/receive", _ -> Reply.error(409, "READ_ONLY_MIRROR", "DEFINITE", ""));
+            relay.once("/receive", _ -> Reply.error(413, "TOO_LARGE", "DEFINITE", ""));
+            worker(scene, "{}", "fine").await("begun fine");
+        });
+    }
 }
