@@ -6,27 +6,29 @@ import java.util.Optional;
 
 /** The kinds of objects in DDL, named as in documents. */
 public enum Kind {
-    NAMESPACE("Namespace", true),
-    STREAM("Stream", true),
-    GROUP("Group", true),
-    PIPELINE("Pipeline", true),
-    USER("User", false),
-    TOKEN("Token", false),
-    ROLE("Role", true),
-    ISSUER("Issuer", true),
-    CONNECTOR("Connector", true),
-    JOB("Job", true),
-    ACCOUNT("Account", true),
-    PLUGIN("Plugin", true),
-    LINK("Link", true),
-    SCHEDULE("Schedule", true);
+    NAMESPACE("Namespace", true, FeatureLevel.FIRST),
+    STREAM("Stream", true, FeatureLevel.FIRST),
+    GROUP("Group", true, FeatureLevel.FIRST),
+    PIPELINE("Pipeline", true, FeatureLevel.PIPELINES),
+    USER("User", false, FeatureLevel.ACCESS),
+    TOKEN("Token", false, FeatureLevel.ACCESS),
+    ROLE("Role", true, FeatureLevel.ACCESS),
+    ISSUER("Issuer", true, FeatureLevel.ACCESS),
+    CONNECTOR("Connector", true, FeatureLevel.WORKERS),
+    JOB("Job", true, FeatureLevel.WORKERS),
+    ACCOUNT("Account", true, FeatureLevel.WORKERS),
+    PLUGIN("Plugin", true, FeatureLevel.WORKERS),
+    LINK("Link", true, FeatureLevel.MIRRORS),
+    SCHEDULE("Schedule", true, FeatureLevel.WORKFLOWS);
 
     private final String text;
     private final boolean available;
+    private final int level;
 
-    Kind(String text, boolean available) {
+    Kind(String text, boolean available, int level) {
         this.text = text;
         this.available = available;
+        this.level = level;
     }
 
     /** Finds a kind by the {@code kind} field of a document. The spelling must match exactly. */
@@ -47,6 +49,11 @@ public enum Kind {
     /** Returns true if documents may have this kind. Users and tokens are made by commands. */
     public boolean available() {
         return available;
+    }
+
+    /** Returns the feature level that brought this kind. */
+    public int level() {
+        return level;
     }
 
     /** Returns true for the kinds that decide on access. They belong to the whole cluster. */

@@ -25,6 +25,7 @@ import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.core.model.WorkerLevel;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,8 @@ public final class AccessLevel {
     private AccessLevel() {}
 
     public static boolean isTooNew(MetadataView view, MetadataCommand command) {
-        if (isEarlyWork(view, command)
+        if (earlyKind(view, command).isPresent()
+                || isEarlyWork(view, command)
                 || isEarlyMirror(view, command)
                 || isEarlyOutcome(view, command)
                 || isEarlyFollower(view, command)
@@ -53,7 +55,7 @@ public final class AccessLevel {
         return view.featureLevel() < FeatureLevel.ACCESS
                 && (command instanceof AccessCommand
                         || (command instanceof MetadataCommand.ApplyChangeSet apply
-                                && usesAccess(apply.changes())));
+                                && usesQuota(apply.changes())));
     }
 
     /** Returns the answer to a command that is too new. */
@@ -86,9 +88,23 @@ public final class AccessLevel {
         if (isEarlyMirror(view, command)) {
             return "links and mirrors need feature level " + FeatureLevel.MIRRORS;
         }
-        return isEarlyWork(view, command)
-                ? "workers need feature level " + FeatureLevel.WORKERS
-                : "roles, users and tokens need feature level " + FeatureLevel.ACCESS;
+        if (isEarlyWork(view, command)) {
+            return "workers need feature level " + FeatureLevel.WORKERS;
+        }
+        return earlyKind(view, command)
+                .filter(kind -> !kind.isAccess())
+                .map(kind -> "the kind " + kind + " needs feature level " + kind.level())
+                .orElse("roles, users and tokens need feature level " + FeatureLevel.ACCESS);
+    }
+
+    private static Optional<Kind> earlyKind(MetadataView view, MetadataCommand command) {
+        int known = Math.max(view.featureLevel(), FeatureLevel.ACCESS - 1);
+        return command instanceof MetadataCommand.ApplyChangeSet apply
+                ? named(apply.changes())
+                        .map(ObjectRef::kind)
+                        .filter(kind -> kind.level() > known)
+                        .findFirst()
+                : Optional.empty();
     }
 
     private static boolean isEarlyWorkflow(MetadataView view, MetadataCommand command) {
@@ -175,15 +191,10 @@ public final class AccessLevel {
                 .flatMap(refs -> refs);
     }
 
-    private static boolean usesAccess(ChangeSet changes) {
-        for (DesiredObject object : changes.objects()) {
-            if (object.ref().kind().isAccess()
-                    || (object.spec() instanceof NamespaceSpec namespace
-                            && namespace.maxPartitions() != null)) {
-                return true;
-            }
-        }
-        return Stream.concat(changes.deletes().stream(), changes.options().allowDataLoss().stream())
-                .anyMatch(ref -> ref.kind().isAccess());
+    private static boolean usesQuota(ChangeSet changes) {
+        return changes.objects().stream()
+                .anyMatch(object ->
+                        object.spec() instanceof NamespaceSpec namespace
+                                && namespace.maxPartitions() != null);
     }
 }

@@ -92,8 +92,8 @@ final class ObjectPlanner {
             case GroupSpec group -> checkGroup(wish, group);
             case PipelineSpec pipeline -> checkPipeline(wish, pipeline);
             case RoleSpec role -> checkRole(wish, role);
-            case ScheduleSpec _ -> requireLevel(wish, "kind", "a schedule", FeatureLevel.WORKFLOWS);
-            case IssuerSpec _ -> requireLevel(wish, "kind", "an issuer", FeatureLevel.ACCESS);
+            case ScheduleSpec _ -> requireKind(wish, "a schedule");
+            case IssuerSpec _ -> requireKind(wish, "an issuer");
         }
     }
 
@@ -205,7 +205,7 @@ final class ObjectPlanner {
     }
 
     private void checkRole(DesiredObject wish, RoleSpec spec) {
-        requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
+        requireKind(wish, "a role");
         spec.rightForWorkers()
                 .map(verb -> "the right " + verb.text())
                 .ifPresent(right -> requireLevel(wish, "spec.allow", right, FeatureLevel.WORKERS));
@@ -309,7 +309,7 @@ final class ObjectPlanner {
     }
 
     private Target workTarget(DesiredObject wish, WorkSpec given, @Nullable WorkInfo now) {
-        requireLevel(wish, "kind", "this kind", FeatureLevel.WORKERS);
+        requireKind(wish, "this kind");
         if (WorkerLevel.isNeeded(given)) {
             requireLevel(wish, "spec", "a setting of this document", FeatureLevel.TEAMS);
         }
@@ -349,7 +349,7 @@ final class ObjectPlanner {
     }
 
     private void checkPipeline(DesiredObject wish, PipelineSpec spec) {
-        requireLevel(wish, "kind", "a pipeline", FeatureLevel.PIPELINES);
+        requireKind(wish, "a pipeline");
         if (spec.needsOutcomes()) {
             String field = WorkflowRules.firstFieldOfOutcomes(spec);
             requireLevel(wish, field, field, FeatureLevel.OUTCOMES);
@@ -389,6 +389,10 @@ final class ObjectPlanner {
             case PipelineInfo _ ->
                     List.of("the pipeline's open instances and its history are lost");
         };
+    }
+
+    private void requireKind(DesiredObject wish, String what) {
+        requireLevel(wish, "kind", what, wish.ref().kind().level());
     }
 
     private void requireLevel(DesiredObject wish, String field, String what, int level) {

@@ -16,6 +16,7 @@ import io.hadron.operations.DocumentViews;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,13 +47,9 @@ record Draft(
     /** Marks the objects of an unfinished restore. Its value is the restore's tag. */
     static final String LABEL = "hadron/restoring";
 
-    /** The kinds, each after those that it can name. */
-    static final List<String> KINDS =
+    /** The kinds that come last, in this order. All but Account have records or progress. */
+    private static final List<String> LAST =
             List.of(
-                    "Namespace",
-                    "Role",
-                    "Issuer",
-                    "Link",
                     "Stream",
                     "Group",
                     "Pipeline",
@@ -62,8 +59,15 @@ record Draft(
                     "Connector",
                     "Job");
 
-    /** The kinds without records and progress. */
-    static final List<String> STATELESS = List.of("Namespace", "Role", "Issuer", "Link", "Account");
+    /** The kinds, each after those that it can name. */
+    static final List<String> KINDS =
+            Kind.availableKinds().stream()
+                    .map(Kind::text)
+                    .sorted(Comparator.comparingInt(LAST::indexOf))
+                    .toList();
+
+    static final List<String> STATELESS =
+            KINDS.stream().filter(kind -> !LAST.contains(kind) || kind.equals("Account")).toList();
 
     /**
      * Takes the names from {@code ref}, so that a document changes only the object that was
