@@ -28,6 +28,7 @@ import io.hadron.cli.schema.GetCommand;
 import io.hadron.cli.schema.LintCommand;
 import io.hadron.cli.schema.PlanCommand;
 import io.hadron.cli.schema.ScheduleCommand;
+import io.hadron.cli.schema.SchemaCommand;
 import io.hadron.cli.schema.StreamCommand;
 import io.hadron.cli.schema.WaitCommand;
 import io.hadron.cli.tools.CertsCommand;
@@ -59,6 +60,7 @@ final class CommandList {
                     DeleteCommand.class,
                     WaitCommand.class,
                     LintCommand.class,
+                    SchemaCommand.class,
                     GroupCommand.class,
                     DlqCommand.class,
                     ExplainCommand.class,

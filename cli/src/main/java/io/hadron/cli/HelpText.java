@@ -21,7 +21,16 @@ final class HelpText {
         GROUPS.put("Records", List.of("pub", "sub", "peek", "topic", "outbox"));
         GROUPS.put(
                 "Streams and groups",
-                List.of("stream", "plan", "apply", "get", "describe", "delete", "wait", "lint"));
+                List.of(
+                        "stream",
+                        "plan",
+                        "apply",
+                        "get",
+                        "describe",
+                        "delete",
+                        "wait",
+                        "lint",
+                        "schema"));
         GROUPS.put("Consuming", List.of("group", "dlq", "explain", "pipeline", "schedule"));
         GROUPS.put("Workers", List.of("worker", "connector", "job", "plugin"));
         GROUPS.put(

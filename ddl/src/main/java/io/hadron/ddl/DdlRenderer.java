@@ -36,7 +36,7 @@ public final class DdlRenderer {
         return map(object.ref(), object.meta().labels(), object.spec());
     }
 
-    private static Map<String, Object> map(ObjectRef ref, Labels labels, Spec spec) {
+    public static Map<String, Object> map(ObjectRef ref, Labels labels, Spec spec) {
         Map<String, Object> fields =
                 spec instanceof WorkSpec work
                         ? spec(work)

@@ -90,7 +90,11 @@ public final class DocumentSchema {
                                 && !required(fields.properties()).isEmpty());
         return List.of(
                 new Property(
-                        "metadata", metadata, true, null, "The name and labels of the object."),
+                        "metadata",
+                        metadata,
+                        metadata instanceof Mapping,
+                        null,
+                        "The name and labels of the object."),
                 new Property("spec", spec, needed, null, "The wanted state of the object."));
     }
 
@@ -172,7 +176,7 @@ public final class DocumentSchema {
                 // A duration needs a unit, unless it is 0.
                 schema.putAll(
                         "0".matches(pattern)
-                                ? object("minimum", 0, "maximum", 0)
+                                ? object("if", object("const", 0), "else", object("type", "string"))
                                 : object("type", "string"));
             }
         }
@@ -200,6 +204,8 @@ public final class DocumentSchema {
         return object(
                 "if",
                 object(
+                        "type",
+                        "object",
                         "required",
                         List.of(rule.field()),
                         "properties",

@@ -2,13 +2,20 @@ package io.hadron.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.StreamType;
+import io.hadron.ddl.DocumentView;
+import io.hadron.ddl.SpecView;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RenderedYamlTest {
+class DocumentViewsTest {
     @Test
     void readsCharactersThatYamlCannotPrint() {
-        assertThat(RenderedYaml.read("trigger: \"a\uFFFE\uFFFF\"\n").get("trigger").textValue())
+        assertThat(read("trigger: \"a\uFFFE\uFFFF\"\n").get("trigger").textValue())
                 .isEqualTo("a\uFFFE\uFFFF");
     }
 
@@ -17,8 +24,7 @@ class RenderedYamlTest {
     void readsEmojisAtEveryPosition() {
         for (String start : List.of("", "a")) {
             String text = start + Character.toString(0x1F680).repeat(3_000);
-            assertThat(RenderedYaml.read("label: \"" + text + "\"\n").get("label").textValue())
-                    .isEqualTo(text);
+            assertThat(read("label: \"" + text + "\"\n").get("label").textValue()).isEqualTo(text);
         }
     }
 
@@ -39,7 +45,7 @@ class RenderedYamlTest {
                     time: 7d
                   maxRecordSize: 1MiB
                 """;
-        assertThat(Json.parse(Json.compact(RenderedYaml.read(yaml))))
+        assertThat(Json.parse(Json.compact(read(yaml))))
                 .isEqualTo(
                         Json.parse(
                                 """
@@ -47,5 +53,42 @@ class RenderedYamlTest {
                                 "labels":{"team":"a \\"b\\" \\\\ c","yes":"12"}},
                                 "spec":{"partitions":3,"retention":{"time":"7d"},"maxRecordSize":"1MiB"}}
                                 """));
+    }
+
+    @Test
+    void aChangedDocumentKeepsTheFieldsAndWordsOfANewerNode() {
+        String yaml = "kind: Stream\nspec:\n  type: Cold\n  replicas: 1\n  tiers:\n    - days: 3\n";
+        DocumentView view = DocumentViews.of(yaml);
+
+        assertThat(view.withSpec(view.spec().with(StreamFields.REPLICAS, 2)).yaml())
+                .isEqualTo(yaml.replace("replicas: 1", "replicas: 2"));
+        assertThat(view.spec().find(StreamFields.REPLICAS)).contains(1);
+        assertThat(view.spec().is(StreamFields.TYPE, StreamType.STANDARD)).isFalse();
+        assertThat(view.spec().text(StreamFields.TYPE)).isEqualTo("Cold");
+        assertThat(view.spec().get(StreamFields.COMPACT)).isFalse();
+    }
+
+    @Test
+    void aListSharesEqualSpecsButKeepsNamesAndLabels() {
+        var reader = DocumentViews.sharingTexts();
+        List<SpecView> specs = new ArrayList<>();
+        for (String labels : List.of("", "  labels:\n    team: x\n")) {
+            for (String name : List.of("a", "b")) {
+                String yaml =
+                        "kind: Link\nmetadata:\n  name: "
+                                + name
+                                + "\n"
+                                + labels
+                                + "spec:\n  url: h\n";
+                DocumentView view = reader.apply(new ObjectRef("Link", "", name), yaml);
+                assertThat(view.yaml()).isEqualTo(yaml);
+                specs.add(view.spec());
+            }
+        }
+        assertThat(specs.get(1).fields()).isSameAs(specs.get(0).fields());
+    }
+
+    private static JsonNode read(String yaml) {
+        return DocumentViews.json(DocumentViews.of(yaml).fields());
     }
 }
