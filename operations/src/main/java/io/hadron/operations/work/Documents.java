@@ -8,7 +8,6 @@ import io.hadron.core.model.Owned;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DocumentView;
 import io.hadron.operations.DocumentViews;
-import io.hadron.operations.RenderedYaml;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +70,7 @@ public final class Documents {
     /** Returns the feature level that comes with a document; 0 from older nodes. */
     public int featureLevel(Document document) {
         return admin.get(document.kind().text(), namespace, document.name()).stream()
-                .mapToInt(info -> RenderedYaml.read(info.json()).path("featureLevel").asInt())
+                .mapToInt(info -> WorkerFacts.of(info).featureLevel())
                 .max()
                 .orElse(0);
     }
@@ -96,7 +95,7 @@ public final class Documents {
                 info.ref().name(),
                 info.id(),
                 info.revision(),
-                RenderedYaml.read(info.json()).path("createdMs").asLong(),
+                WorkerFacts.of(info).createdMs(),
                 new Labels(document.labels()),
                 new WorkSpec(Kind.of(info.ref().kind()).orElseThrow(), document.spec().flat()));
     }

@@ -7,10 +7,10 @@ import io.hadron.client.admin.Admin;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.work.Documents;
 import io.hadron.operations.work.OwnedReader;
 import io.hadron.operations.work.Report;
+import io.hadron.operations.work.WorkerFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class Reports {
     /** Returns the cluster's time; empty if the namespace has never had a worker. */
     public static OptionalLong clock(Admin admin, String namespace) {
         return admin.get("Stream", namespace, Owned.REPORTS).stream()
-                .mapToLong(stream -> RenderedYaml.read(stream.json()).required("nowMs").asLong())
+                .mapToLong(stream -> WorkerFacts.of(stream).nowMs())
                 .findFirst();
     }
 

@@ -11,8 +11,8 @@ import io.hadron.ddl.DocumentView;
 import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.backup.inspect.NameList;
+import io.hadron.operations.schema.ObjectFacts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +79,7 @@ final class ClusterObjects {
         ObjectInfo info = find(stream);
         return info != null
                 && !view(stream).isMirror()
-                && RenderedYaml.read(info.json()).path("restoredFrom").asText().equals(tag);
+                && ObjectFacts.of(info).restoredFrom().equals(tag);
     }
 
     /** Returns true if the object exists, and does not come from this restore. */
