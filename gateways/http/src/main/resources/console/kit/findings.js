@@ -8,8 +8,7 @@ import { Notice } from './state.js';
 import { Text } from './text.js';
 
 /**
- * @typedef {{severity: string, kind: string, object: string, text: string, advice: string,
- *   stage?: string, stream?: string, partition?: number, offset?: number}} Finding
+ * @import { Finding } from 'hadron-api'
  * @typedef {{data?: {json: Finding[], notes: string[]}, error?: import('./api.js').ApiError}} Report
  */
 

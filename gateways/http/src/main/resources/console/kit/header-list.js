@@ -3,8 +3,8 @@ import { Text } from './text.js';
 import { InlineValue } from './value-view.js';
 
 /**
- * @typedef {string | null | {base64: string}} HeaderValue
- * @typedef {{headers: Record<string, HeaderValue | HeaderValue[]>, headerOrder?: string[]}} WithHeaders
+ * @import { HeaderValue, RecordRow } from 'hadron-api'
+ * @typedef {Pick<RecordRow, 'headers' | 'headerOrder'>} WithHeaders
  * @typedef {import('./bytes.js').Content & {name: string}} Header
  */
 

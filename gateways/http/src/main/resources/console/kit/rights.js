@@ -1,10 +1,9 @@
 // Predicts refusals, so that a button can name its missing right. The node still checks every request.
 
-import { session } from './session.js';
+import { signedIn } from './session.js';
 
 /** @typedef {{right: string, target: string}[]} Need rights of which one is enough */
-/** @typedef {{namespace?: string} & Record<string, unknown>} Rule */
-/** @typedef {{cluster: string, allow: Rule[]}} Rights */
+/** @import { RightsRule, SessionRights } from 'hadron-api' */
 
 const LEVELS = ['cluster: none', 'cluster: view', 'cluster: operate', 'cluster: admin'];
 const CHANGING = ['manage', 'connectors', 'jobs', 'accounts', 'plugins'];
@@ -61,7 +60,7 @@ export function covers(pattern, topic) {
 }
 
 /**
- * @param {Rule} rule
+ * @param {RightsRule} rule
  * @param {Need[number]} wanted
  */
 function grants(rule, { right, target }) {
@@ -78,7 +77,7 @@ function grants(rule, { right, target }) {
 }
 
 /**
- * @param {Rights} rights
+ * @param {SessionRights} rights
  * @param {Need[number]} wanted
  * @returns {boolean}
  */
@@ -97,7 +96,7 @@ function holds(rights, wanted) {
  * @param {Need[]} needs
  */
 export function missingRight(needs) {
-  const { mode, rights } = session.value ?? {};
+  const { mode, rights } = signedIn() ?? {};
   if (mode !== 'required' || !rights) return '';
   const missing = needs
     .filter((choices) => !choices.some((wanted) => holds(rights, wanted)))

@@ -10,7 +10,7 @@ import { visible } from './text.js';
 
 /**
  * @import { Loaded } from './poll.js'
- * @typedef {{time: number[], series: Record<string, (number | null)[] | undefined>}} Series
+ * @import { ChartPoints } from 'hadron-api'
  */
 
 // A long range has long steps, so it changes less often.
@@ -27,7 +27,7 @@ function forbidden() {
 
 /**
  * @param {string} [object] such as `Stream/shop/orders`; absent = the cluster
- * @returns {Loaded<Series>}
+ * @returns {Loaded<ChartPoints>}
  */
 export function useSeries(object) {
   const [range] = useRange();
@@ -39,15 +39,16 @@ export function useSeries(object) {
 
 /**
  * Drops the time before the first figure, so that a young cluster fills its charts too.
- * @param {Series} whole
- * @returns {Series}
+ * @param {ChartPoints} whole
+ * @returns {ChartPoints}
  */
-function fit({ time, series }) {
+function fit({ time, series, ...rest }) {
   const lines = Object.entries(series);
   const latestStart = time[time.length - 1] - SHORTEST_MS;
   const start = time.findIndex((at, index) =>
     at >= latestStart || lines.some(([, line]) => line?.[index] !== null));
   return {
+    ...rest,
     time: time.slice(start),
     series: Object.fromEntries(lines.map(([name, line]) => [name, line?.slice(start)])),
   };
@@ -61,7 +62,7 @@ export function RangeSwitch() {
 
 /**
  * Further properties go to {@link Chart}.
- * @param {{of: Loaded<Series>, lines: {name: string, label: string}[]}} props
+ * @param {{of: Loaded<ChartPoints>, lines: {name: string, label: string}[]}} props
  */
 export function SeriesChart({ of: { data, error, loading }, lines, ...rest }) {
   const time = data?.time ?? [];

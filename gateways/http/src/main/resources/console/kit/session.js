@@ -1,34 +1,28 @@
 import { get } from './api.js';
 import { Store, useStore } from './store.js';
 
-/**
- * @typedef {object} Session the answer of GET /session
- * @property {string | null} caller null until the user has signed in; then most other fields are absent
- * @property {'open' | 'mixed' | 'required'} mode
- * @property {string[]} issuers
- * @property {string[]} roles
- * @property {import('./rights.js').Rights} rights
- * @property {string | null} expires
- * @property {number} node
- * @property {string} [url] the address of the node for commands and clients
- * @property {string} version
- */
+/** @import { SessionState, SessionStateLoginError, SessionStateSignedIn } from 'hadron-api' */
 
-export const session = new Store(/** @type {Session | undefined} */ (undefined));
+export const session = new Store(/** @type {SessionState | undefined} */ (undefined));
 
 /** The reason why a sign-in at an issuer has failed. The node tells it only once. */
-export const loginError = new Store(/** @type {{message: string, advice: string} | null} */ (null));
+export const loginError = new Store(/** @type {SessionStateLoginError | null} */ (null));
 
 /** True once a session has expired or was revoked while the console was open. */
 export const sessionEnded = new Store(false);
 
 /** Pages are shown only after the session has loaded. */
 export function useSession() {
-  return /** @type {Session} */ (useStore(session));
+  return /** @type {SessionStateSignedIn} */ (useStore(session));
+}
+
+export function signedIn() {
+  return session.value?.caller ? session.value : undefined;
 }
 
 /** @param {AbortSignal} signal */
 export async function loadSession(signal) {
+  /** @type {SessionState} */
   const { loginError: failure, ...answer } = await get('/session', {}, signal);
   if (failure) loginError.set(failure);
   if (session.value?.caller) sessionEnded.set(!answer.caller);
@@ -39,6 +33,6 @@ export async function loadSession(signal) {
 /** Returns the option that sends a command to this cluster, whatever the context of the shell is. */
 export function urlOption() {
   // A node that listens on all addresses is at the host of its console.
-  const url = session.value?.url?.replace(/\/\/(0\.0\.0\.0|\[::\]):/, `//${location.hostname}:`);
+  const url = signedIn()?.url.replace(/\/\/(0\.0\.0\.0|\[::\]):/, `//${location.hostname}:`);
   return url && `--url=${url}`;
 }

@@ -65,7 +65,9 @@ async function signIn(fields) {
   const body = fields.has('token')
     ? { token: trimmed('token') }
     : { user: trimmed('user'), password: fields.get('password') };
+  /** @type {import('hadron-api').SessionStateSignedIn} */
   const { caller } = await send('POST', '/session', { body });
+  /** @type {import('hadron-api').SessionState} */
   const kept = await get('/session');
   if (kept.caller !== caller) throw new ApiError(401, { error: COOKIE_DROPPED });
   // A poll that left without the cookie must not undo the sign-in.

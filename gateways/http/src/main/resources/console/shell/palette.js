@@ -9,13 +9,20 @@ import { missingRight, need } from '../kit/rights.js';
 import { Text } from '../kit/text.js';
 import { destinations, iconOf } from './destinations.js';
 
+/**
+ * @import { NodeRow, ObjectRow } from 'hadron-api'
+ * @import { Loaded } from '../kit/poll.js'
+ */
+
 const ONCE = { everyMs: 0 };
 
 function useObjects() {
+  /** @type {Loaded<ObjectRow[]>} */
   const { data = [], error, loading } = usePoll('/objects', {}, ONCE);
   // The node lists links only on request.
+  /** @type {Loaded<ObjectRow[]>} */
   const links = usePoll('/objects', { kind: 'Link' }, ONCE);
-  /** @type {{id: string}[]} */
+  /** @type {NodeRow[]} */
   const nodes = usePoll(missingRight([need('cluster: view')]) ? null : '/nodes', {}, ONCE).data ?? [];
   const objects = [...data, ...links.data ?? [], ...nodes.map(({ id }) => ({ kind: 'Node', name: id }))];
   return { objects, error, loading: loading || links.loading };

@@ -50,7 +50,7 @@ export function Sidebar({ path, onSignIn }) {
 /** @param {{path: string}} props */
 function NamespaceSwitch({ path }) {
   const chosen = useNamespace();
-  /** @type {import('../kit/poll.js').Loaded<{name: string}[]>} */
+  /** @type {import('../kit/poll.js').Loaded<import('hadron-api').ObjectRow[]>} */
   const { data = [] } = usePoll('/objects', { kind: 'Namespace' }, { everyMs: 10_000 });
   const names = new Set(['', ...data.map(({ name }) => name), '_hadron', chosen]);
   const options = [...names].map((value) => ({ value, label: visible(value) || 'All namespaces' }));

@@ -15,11 +15,11 @@ import { useKeySearch } from './key-search.js';
 /**
  * @import { Column } from '../../kit/table.js'
  * @import { Result, Search as KeySearch } from './key-search.js'
- * @import { Message } from '../overview/welcome.js'
- * @typedef {{pipeline: string, id: string, state: string, at: string, reason: string, started: string}} Instance
+ * @import { Message } from '../messages/message.js'
+ * @import { InstanceRow } from 'hadron-api'
  */
 
-/** @type {Column<Instance>[]} */
+/** @type {Column<InstanceRow>[]} */
 const INSTANCE_COLUMNS = [
   { title: 'Pipeline', width: 176, cell: ({ pipeline }) => pipeline },
   { title: 'Instance id', width: 96, optional: true, mono: true, cell: ({ id }) => id },
@@ -84,7 +84,7 @@ function Results({ wanted, results, total }) {
   }
   return html`
     <${Matches} title="Instances" columns=${INSTANCE_COLUMNS} rows=${rowsOf('Pipeline')}
-      href=${(/** @type {Instance} */ { pipeline, id }) => objectHref('Pipeline', `${pipeline}/${id}`)} />
+      href=${(/** @type {InstanceRow} */ { pipeline, id }) => objectHref('Pipeline', `${pipeline}/${id}`)} />
     <${Matches} title="Messages" columns=${MESSAGE_COLUMNS}
       rows=${rowsOf('Stream').sort((a, b) => b.timestamp - a.timestamp)}
       href=${(/** @type {Message} */ { stream, partition, offset }) =>

@@ -5,7 +5,7 @@ import { notesOf } from '../../kit/notes.js';
 import { missingRight, need } from '../../kit/rights.js';
 
 /**
- * @typedef {{kind: string, namespace: string, name: string}} Source a stream or a pipeline
+ * @typedef {import('hadron-api').ObjectRow} Source a stream or a pipeline
  * @typedef {{source: Source, rows: any[], gap: string}} Result `gap` says why there may be more rows
  * @typedef {{results: Result[], total?: number, ended?: boolean, error?: unknown, stop?: () => void}} Search
  */

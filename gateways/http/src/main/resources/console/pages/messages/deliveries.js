@@ -16,10 +16,9 @@ import { Text } from '../../kit/text.js';
 import { groupRoute, joinCommand, NodeText } from '../groups/summary.js';
 
 /**
- * @import { Group } from '../groups/summary.js'
+ * @import { GroupDetails, GroupRow, InstanceRow, MessageExplanation, RecordInstance } from 'hadron-api'
+ * @import { Loaded } from '../../kit/poll.js'
  * @typedef {{stream: string, partition: number, offset: number}} Position
- * @typedef {{reason: string, text: string, blockedBy?: number, transaction?: string}} Explanation
- * @typedef {{pipeline: string, state: string, at?: string, reason?: string}} Instance
  */
 
 // Each group costs a request in each poll.
@@ -62,7 +61,7 @@ export function Deliveries(position) {
   const [most, setMost] = useState(GROUPS_AT_ONCE);
   return html`
     <${Section} title="Groups">
-      <${Await} of=${usePoll('/groups', { stream: position.stream })}>${(/** @type {Group[]} */ groups) => html`
+      <${Await} of=${usePoll('/groups', { stream: position.stream })}>${(/** @type {GroupRow[]} */ groups) => html`
         <ul class="fates live" aria-label="Deliveries">
           ${groups.slice(0, most).map((group) => html`
             <${group.name.startsWith('kafka:') ? KafkaDelivery : Delivery}
@@ -80,9 +79,9 @@ export function Deliveries(position) {
     <//>`;
 }
 
-/** @param {Position & {group: Group}} props */
+/** @param {Position & {group: GroupRow}} props */
 function Delivery({ group, partition, offset }) {
-  /** @type {import('../../kit/poll.js').Loaded<Explanation>} */
+  /** @type {Loaded<MessageExplanation>} */
   const { data, error } = usePoll(`${groupRoute(group)}/explain`, { partition, offset });
   return html`
     <li>
@@ -108,9 +107,9 @@ function Delivery({ group, partition, offset }) {
     </li>`;
 }
 
-/** @param {Position & {group: Group}} props */
+/** @param {Position & {group: GroupRow}} props */
 function KafkaDelivery({ group, stream, partition, offset }) {
-  /** @type {import('../../kit/poll.js').Loaded<import('../groups/summary.js').DescribedGroup>} */
+  /** @type {Loaded<GroupDetails>} */
   const { data, error } = usePoll(groupRoute(group));
   const head = data?.partitions.find((each) => each.stream === stream && each.partition === partition)?.head ?? -1;
   return html`
@@ -125,7 +124,7 @@ function KafkaDelivery({ group, stream, partition, offset }) {
 /** @param {Position} position */
 export function Instances({ stream, partition, offset }) {
   const [namespace, name] = stream.split('/');
-  /** @type {import('../../kit/poll.js').Loaded<Instance[]>} */
+  /** @type {Loaded<(RecordInstance & Partial<Pick<InstanceRow, 'at' | 'reason'>>)[]>} */
   const { data = [], error } = usePoll(path`/streams/${namespace}/${name}/instances`, { partition, offset });
   if (!data.length && !error) return null;
   return html`

@@ -7,17 +7,9 @@ import { Text } from '../../kit/text.js';
 import { InlineValue, ValueView } from '../../kit/value-view.js';
 
 /**
- * @typedef {object} Body
- * @property {string | null} key
- * @property {string} [keyEncoding]
- * @property {string | null} value
- * @property {string} [valueEncoding]
- * @property {number} timestamp
- * @property {boolean} [cut] the node has sent only the start
- * @property {boolean} [tooLarge] the record is beyond the limit of the API
- *
- * @typedef {Body & import('../../kit/header-list.js').WithHeaders} Contents
- * @typedef {Contents & {stream: string, partition: number, offset: number}} Message
+ * @import { RecordPreview } from 'hadron-api'
+ * @typedef {Omit<RecordPreview, 'value'> & {value: string | null}} Message the console asks for no JSON values
+ * @typedef {Omit<Message, 'stream' | 'partition' | 'offset' | 'term' | 'attempt'>} Contents
  */
 
 /** Lists ask for this many bytes of each value. */

@@ -7,7 +7,7 @@ import { DraftFields } from './draft-fields.js';
 import { draftOf, draftProblem, publication } from './draft.js';
 import { placeOf } from './message.js';
 
-/** @typedef {{partition: number, offset: number, duplicate: boolean}} Receipt */
+/** @import { ReceiptRow } from 'hadron-api' */
 
 /**
  * Publishes a new message, or a copy of `original`.
@@ -31,7 +31,7 @@ export function PublishDialog({ stream, outTable, compacted, original, onClose }
     <//>`;
 }
 
-/** @param {Receipt[]} receipts */
+/** @param {ReceiptRow[]} receipts */
 function receiptText([receipt]) {
   return receipt.duplicate
     ? 'Not stored again: the stream already has this id'

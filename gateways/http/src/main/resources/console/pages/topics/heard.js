@@ -1,6 +1,7 @@
 import { Store } from '../../kit/store.js';
 
-/** @typedef {import('../messages/message.js').Contents & {topic: string, number: number, size: number}} Heard */
+/** @import { TopicRow } from 'hadron-api' */
+/** @typedef {TopicRow & {value: string | null, number: number, size: number}} Heard */
 
 const MOST_ROWS = 500;
 const MOST_CHARACTERS = 16 * 1024 * 1024;
@@ -19,6 +20,7 @@ export class HeardMessages {
 
   /** @param {string} json */
   receive(json) {
+    /** @type {Omit<Heard, 'number' | 'size'>} */
     const message = JSON.parse(json);
     this.#rows.push({ ...message, number: ++this.#total, size: json.length });
     this.#dropped += message.dropped;
