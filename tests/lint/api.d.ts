@@ -2200,7 +2200,7 @@ export interface RebalanceResult {
 
 /** The place of a published record. */
 export interface ReceiptRow {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   offset: number;
@@ -2212,7 +2212,7 @@ export interface ReceiptRow {
 
 /** A message of a group. */
 export interface ReceivedMessage {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   /** negative for a value of a pipeline that is in no stream */
@@ -2268,7 +2268,7 @@ export interface ReceivedRequest {
 
 /** A task of a stage. */
 export interface ReceivedTask {
-  /** with its namespace */
+  /** the name with its namespace */
   pipeline: string;
   stage: string;
   /** the id of the instance */
@@ -2314,7 +2314,7 @@ export type RecordKey = string | null;
 
 /** A record of a stream, or its beginning. */
 export interface RecordPreview {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   /** negative for a value of a pipeline that is in no stream */
@@ -2350,7 +2350,7 @@ export interface RecordPreview {
 
 /** A record of a stream. */
 export interface RecordRow {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   /** negative for a value of a pipeline that is in no stream */

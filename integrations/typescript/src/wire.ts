@@ -127,7 +127,7 @@ export interface ProblemRow {
 
 /** The place of a published record. */
 export interface ReceiptRow {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   offset: number;
@@ -139,7 +139,7 @@ export interface ReceiptRow {
 
 /** A message of a group. */
 export interface ReceivedMessage {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   /** negative for a value of a pipeline that is in no stream */
@@ -171,7 +171,7 @@ export interface ReceivedMessage {
 
 /** A task of a stage. */
 export interface ReceivedTask {
-  /** with its namespace */
+  /** the name with its namespace */
   pipeline: string;
   stage: string;
   /** the id of the instance */
@@ -206,7 +206,7 @@ export type RecordKey = string | null;
 
 /** A record of a stream, or its beginning. */
 export interface RecordPreview {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   /** negative for a value of a pipeline that is in no stream */
@@ -242,7 +242,7 @@ export interface RecordPreview {
 
 /** A record of a stream. */
 export interface RecordRow {
-  /** with its namespace */
+  /** the name with its namespace */
   stream: string;
   partition: number;
   /** negative for a value of a pipeline that is in no stream */

@@ -36,7 +36,7 @@ class ReceiptRow(TypedDict):
     """The place of a published record."""
 
     stream: str
-    """with its namespace"""
+    """the name with its namespace"""
     partition: int
     offset: int
     duplicate: bool
@@ -142,7 +142,7 @@ class RecordPreview(TypedDict):
     """A record of a stream, or its beginning."""
 
     stream: str
-    """with its namespace"""
+    """the name with its namespace"""
     partition: int
     offset: int
     """negative for a value of a pipeline that is in no stream"""
@@ -179,7 +179,7 @@ class ReceivedMessage(TypedDict):
     """A message of a group."""
 
     stream: str
-    """with its namespace"""
+    """the name with its namespace"""
     partition: int
     offset: int
     """negative for a value of a pipeline that is in no stream"""
@@ -212,7 +212,7 @@ class RecordRow(TypedDict):
     """A record of a stream."""
 
     stream: str
-    """with its namespace"""
+    """the name with its namespace"""
     partition: int
     offset: int
     """negative for a value of a pipeline that is in no stream"""
@@ -261,7 +261,7 @@ class ReceivedTask(TypedDict):
     """A task of a stage."""
 
     pipeline: str
-    """with its namespace"""
+    """the name with its namespace"""
     stage: str
     instance: str
     """the id of the instance"""

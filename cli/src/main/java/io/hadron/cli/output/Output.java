@@ -1,6 +1,6 @@
 package io.hadron.cli.output;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.table.Table;
 import io.hadron.operations.Json;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,15 +45,7 @@ public final class Output {
     }
 
     /** Prints a list of results. */
-    public <T> void rows(List<? extends T> rows, io.hadron.cli.table.Table<T> table) {
-        if (format() == Format.NDJSON) {
-            rows.forEach(row -> line(Json.compact(row)));
-        } else {
-            object(rows, table::render);
-        }
-    }
-
-    public void rows(List<ObjectNode> rows, Table table) {
+    public <T> void rows(List<? extends T> rows, Table<T> table) {
         if (format() == Format.NDJSON) {
             rows.forEach(row -> line(Json.compact(row)));
         } else {
@@ -81,10 +73,6 @@ public final class Output {
      */
     public <T> RowPrinter<T> printer(Function<? super T, String> text) {
         return new RowPrinter<>(this, formatOr(terminal ? Format.TABLE : Format.NDJSON), text);
-    }
-
-    public RowStream stream(Function<ObjectNode, String> text) {
-        return new RowStream(this, formatOr(terminal ? Format.TABLE : Format.NDJSON), text);
     }
 
     public void line(String text) {

@@ -9,7 +9,7 @@ import java.util.function.Function;
  * Writes results as they arrive. Must be closed, since a JSON array would lack its end otherwise.
  * Not thread-safe.
  */
-public class RowPrinter<T> implements AutoCloseable {
+public final class RowPrinter<T> implements AutoCloseable {
     private final Output output;
     private final Format format;
     private final Function<? super T, String> text;

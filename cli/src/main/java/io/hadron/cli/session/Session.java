@@ -1,9 +1,8 @@
 package io.hadron.cli.session;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Output;
 import io.hadron.cli.output.Progress;
-import io.hadron.cli.output.Table;
+import io.hadron.cli.table.Table;
 import io.hadron.client.ClientBuilder;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -209,12 +208,7 @@ public final class Session implements Call, AutoCloseable {
     }
 
     /** Prints the rows of a report, and then its notes. Returns the exit code. */
-    public int print(Report<List<ObjectNode>> report, Table table) {
-        output.rows(report.json(), table);
-        return finish(report);
-    }
-
-    public <T> int print(Report<List<T>> report, io.hadron.cli.table.Table<T> table) {
+    public <T> int print(Report<List<T>> report, Table<T> table) {
         output.rows(report.json(), table);
         return finish(report);
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The place of a published record.
  *
- * @param stream with its namespace
+ * @param stream the name with its namespace
  * @param duplicate true if the stream had the record already, and did not store it again
  * @param transaction the id of the transaction, if the records were published atomically
  */

@@ -1,8 +1,6 @@
 package io.hadron.operations.data;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
-import io.hadron.operations.Json;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -86,10 +84,6 @@ public final class RecordCopy implements Message {
 
     public boolean isTooLarge() {
         return tooLarge;
-    }
-
-    public ObjectNode json(RecordJson records) {
-        return (ObjectNode) Json.tree(row(records));
     }
 
     public RecordPreview row(RecordJson records) {

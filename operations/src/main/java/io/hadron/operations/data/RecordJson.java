@@ -56,10 +56,6 @@ public final class RecordJson {
         return new RecordJson(jsonValues, true);
     }
 
-    public ObjectNode of(Message message) {
-        return (ObjectNode) Json.tree(row(message));
-    }
-
     public RecordRow row(Message message) {
         return new RecordRow(
                 message.stream(),

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record of a stream.
  *
- * @param stream with its namespace
+ * @param stream the name with its namespace
  * @param offset negative for a value of a pipeline that is in no stream
  * @param term the term of the leader that wrote the record
  * @param attempt counts the deliveries to a group from 1; 0 = not delivered by a group

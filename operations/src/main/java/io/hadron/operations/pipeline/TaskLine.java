@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task of a stage.
  *
- * @param pipeline with its namespace
+ * @param pipeline the name with its namespace
  * @param instance the id of the instance
  * @param attempt counts from 1
  * @param idempotencyKey equal in all attempts of the task; pass it to other systems

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of its JSON, which the route declares
  */
-public final class HttpAnswer<T> implements Answer {
+public final class HttpAnswer<T> {
     sealed interface Content {}
 
     record Value(Object json) implements Content {}
@@ -94,13 +94,11 @@ public final class HttpAnswer<T> implements Answer {
     }
 
     /** Adds a header, also if there is one of that name. */
-    @Override
     public HttpAnswer<T> header(String name, String value) {
         headers.add(Map.entry(name, value));
         return this;
     }
 
-    @Override
     public HttpAnswer<T> status(int code) {
         status = code;
         return this;
@@ -110,7 +108,6 @@ public final class HttpAnswer<T> implements Answer {
      * Writes the JSON while it is sent. The handler has charged the data behind it, and the text
      * needs no room.
      */
-    @Override
     public HttpAnswer<T> unbuffered() {
         unbuffered = true;
         return this;

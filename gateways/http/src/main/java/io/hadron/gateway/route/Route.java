@@ -54,11 +54,6 @@ public record Route(
         HttpAnswer<? extends T> answer(Request request) throws Exception;
     }
 
-    /** A handler that declares no type. */
-    public interface Handler {
-        Answer answer(Request request) throws Exception;
-    }
-
     public static Builder get(String path, String summary) {
         return new Builder("GET", path, summary);
     }
@@ -206,12 +201,6 @@ public record Route(
         private Builder with(Trait trait) {
             traits.add(trait);
             return this;
-        }
-
-        public Route handle(Handler handler) {
-            return build(
-                    request -> (HttpAnswer<?>) handler.answer(request),
-                    JsonType.of(JsonNode.class, false));
         }
 
         public <T> Route answers(Class<T> type, Answering<T> handler) {
