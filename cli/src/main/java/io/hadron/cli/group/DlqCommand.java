@@ -106,7 +106,7 @@ public final class DlqCommand {
                     + "/"
                     + letter.origin().offset()
                     + "  "
-                    + letter.value().asText();
+                    + letter.value();
         }
     }
 

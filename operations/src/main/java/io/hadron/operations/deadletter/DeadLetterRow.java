@@ -1,10 +1,10 @@
 package io.hadron.operations.deadletter;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Absent;
 import io.hadron.operations.OneOf;
 import io.hadron.operations.Schema;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param cut the key, the value or a header is cut to the size of the preview
  * @param valueBytes the size of the whole value; only with cut
  * @param headers by name, without those that the broker has added to the letter
+ * @param headerOrder never sent; released schemas name it. The record in the dead-letter stream has
+ *     the order
  * @param letter partition/offset, which names the letter in a redrive
  * @param state whether a redrive has sent it back
  */
@@ -39,13 +41,14 @@ public record DeadLetterRow(
         String cause,
         String reason,
         @Absent @Nullable String stage,
-        @Schema("RecordKey") JsonNode key,
+        @Nullable String key,
         @Absent @Nullable @OneOf("base64") String keyEncoding,
-        @Schema("RecordValue") JsonNode value,
+        @Nullable String value,
         @Absent @Nullable @OneOf("base64") String valueEncoding,
         @Absent boolean cut,
         @Absent @Nullable Integer valueBytes,
         @Schema("RecordHeaders") ObjectNode headers,
+        @Absent @Nullable List<String> headerOrder,
         String letter,
         @OneOf({LetterStates.WAITING, LetterStates.SENT, LetterStates.UNKNOWN}) String state) {
 

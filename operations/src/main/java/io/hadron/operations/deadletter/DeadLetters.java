@@ -111,13 +111,14 @@ final class DeadLetters {
                 text(message, CAUSE),
                 text(message, REASON),
                 isOfPipeline(message) ? text(message, STAGE) : null,
-                contents.key(),
+                contents.keyText(),
                 contents.keyEncoding(),
-                contents.value(),
+                contents.value().textValue(),
                 contents.valueEncoding(),
                 preview.cut(),
                 preview.valueBytes(),
                 contents.headers().deepCopy().remove(OWN),
+                null,
                 Letter.of(message).toString(),
                 state);
     }

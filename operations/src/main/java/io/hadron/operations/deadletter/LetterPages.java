@@ -45,7 +45,7 @@ public final class LetterPages {
      * @param reason null = any
      * @param state {@code waiting} or {@code sent}; null = any. A letter of unknown state matches
      *     both
-     * @param form converts the key, the value and the headers
+     * @param form converts the key, the value and the headers to text; it must embed no JSON
      */
     public void show(
             @Nullable String reason,

@@ -10,6 +10,7 @@ import io.hadron.operations.work.StoredResult;
 import io.hadron.operations.worker.Selector;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +93,8 @@ public final class JobStatus {
                 end == null || end.error().isEmpty() ? staff.error() : end.error(),
                 waitsFor,
                 state.total() == 0 && result != null ? NO_INPUT : staff.note(),
-                job.spec().get("run"),
-                job.spec().get("source"),
+                Objects.toString(job.spec().get("run"), ""),
+                Objects.toString(job.spec().get("source"), ""),
                 job.spec().lock(),
                 List.copyOf(staff.busy()),
                 Instant.ofEpochMilli(job.createdMs()),
