@@ -20,7 +20,7 @@ import { chooseReason, Reasons, useChosenReason } from './reasons.js';
 import { RedriveDialog, redriveNeeds } from './redrive.js';
 
 /**
- * @import { DeadLetterQueue } from 'hadron-api'
+ * @import { DeadLetterQueue, GroupSpec, PipelineSpec, PurgeResult } from 'hadron-api'
  * @import { Owner } from './owner.js'
  * @import { Choice, Result } from './redrive.js'
  */
@@ -131,6 +131,7 @@ function Letters({ owner, title }) {
  */
 function useSource(owner) {
   const route = path`/objects/${ownerKind(owner)}/${owner.namespace}/${owner.name}`;
+  /** @type {import('../../kit/poll.js').Loaded<{spec: Partial<GroupSpec & PipelineSpec>}>} */
   const { data } = usePoll(route, {}, { everyMs: 0 });
   return data ? `${owner.namespace}/${data.spec.stream ?? data.spec.input}` : '';
 }
@@ -152,7 +153,7 @@ function Purge({ owner, onDone }) {
       needs=${[need('manage', owner.stream)]} unavailable=${owner.records ? '' : 'The stream is empty.'}
       request=${{ method: 'POST', path: `${lettersRoute(owner)}/purge`, query: { pipeline: owner.pipeline } }}
       command=${['dlq', 'purge', ownerWord(owner), '--yes']} onDone=${onDone}
-      done=${(/** @type {{purged: number}} */ { purged }) => `Purged ${plural(purged, 'letter')}`}>
+      done=${(/** @type {PurgeResult} */ { purged }) => `Purged ${plural(purged, 'letter')}`}>
       <p>
         This deletes every letter in the stream (${count(owner.records)} now), whatever is filtered or selected.
       </p>

@@ -23,17 +23,17 @@ import { Problems } from './problems.js';
 import { PromoteDialog } from './promote-dialog.js';
 
 /**
- * @import { MirrorPartition } from 'hadron-api'
+ * @import { GroupRow, MirrorPartition } from 'hadron-api'
  * @import { Loaded } from '../../kit/poll.js'
  * @import { Column } from '../../kit/table.js'
- * @import { Link } from './mirrors.js'
- * @typedef {MirrorPartition & {partitions: number}} Mirror
+ * @import { Link, Status } from './mirrors.js'
+ * @typedef {Omit<MirrorPartition, keyof Status> & Status & {partitions: number}} Mirror
  * @typedef {{chosen: string[], onChoose: (streams: string[]) => void}} Choice
  */
 
-const hrefOf = (/** @type {MirrorPartition} */ row) => objectHref('Stream', row.stream);
+const hrefOf = (/** @type {MirrorPartition | Mirror} */ row) => objectHref('Stream', row.stream);
 
-/** @type {Column<MirrorPartition>} */
+/** @type {Column<MirrorPartition | Mirror>} */
 const NAME_COLUMN = {
   title: 'Mirror',
   sort: (row) => row.stream,
@@ -149,13 +149,14 @@ function Copies({ link, rows, ...rest }) {
       command=${commandLine(['link', 'mirror', link, '*/*', '--groups'])} />`;
   return html`
     <${Toolbar}><${Search} value=${search} onChange=${setSearch} placeholder="Search mirrors" /><//>
-    <${Table} rows=${found} rowKey=${(/** @type {MirrorPartition} */ row) => `${row.stream}/${row.partition}`} href=${hrefOf}
+    <${Table} rows=${found} rowKey=${(/** @type {MirrorPartition} */ row) => `${row.stream}/${row.partition}`}
+      href=${hrefOf}
       empty=${search ? html`<${NoSuchName} />` : none} ...${rest} />`;
 }
 
 /** @param {{status: Loaded<MirrorPartition[]>}} props */
 function Followers({ status }) {
-  /** @type {Loaded<import('../groups/summary.js').Group[]>} */
+  /** @type {Loaded<GroupRow[]>} */
   const { data, error } = useList('/groups', {});
   const streams = new Set(status.data?.map((row) => row.stream));
   const rows = status.data && data?.filter((group) => group.mirror && streams.has(streamOf(group)));

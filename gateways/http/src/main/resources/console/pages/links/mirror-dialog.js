@@ -10,7 +10,7 @@ import { useNamespace } from '../../kit/router.js';
 import { requireSamePlan, whyNotApply } from '../documents/changes.js';
 import { PlanView, realChanges, summaryOf } from '../documents/plan.js';
 
-/** @typedef {import('../documents/plan.js').Plan & {warnings?: string[]}} Plan */
+/** @import { MirrorResult } from 'hadron-api' */
 
 // Each preview makes the source list its objects.
 const TYPING_MS = 400;
@@ -26,7 +26,7 @@ export function MirrorDialog({ link, onClose }) {
   const route = path`/links/${link}/mirror`;
   const query = { pattern, groups, pipelines, connectors, allowDataLoss: replace };
 
-  /** @param {AbortSignal} signal @returns {Promise<Plan>} */
+  /** @param {AbortSignal} signal @returns {Promise<MirrorResult>} */
   const dryRun = (signal) => send('POST', route, { query: { ...query, dryRun: true }, signal });
   const preview = useLoad(async (signal) => {
     await new Promise((resolve) => { setTimeout(resolve, TYPING_MS); });
@@ -48,7 +48,7 @@ export function MirrorDialog({ link, onClose }) {
       request=${{ method: 'POST', path: route, query }}
       command=${['link', 'mirror', link, groups && '--groups', pipelines && '--pipelines',
         connectors && '--connectors', replace && '--allow-data-loss', '--', ...pattern]}
-      done=${(/** @type {Plan} */ result) => `Mirrored: ${summaryOf(result)}`}>
+      done=${(/** @type {MirrorResult} */ result) => `Mirrored: ${summaryOf(result)}`}>
       <${Field} label="Streams of the source"
         hint="Such as shop/orders or shop/*, separated by spaces. Later streams are not added on their own.">
         <input autofocus class="mono" autocomplete="off" spellcheck=${false} value=${text}
@@ -68,7 +68,7 @@ export function MirrorDialog({ link, onClose }) {
 
 /**
  * Leaves out the fields of new objects, and the lines of documents that the user has not seen.
- * @param {{plan: Plan}} props
+ * @param {{plan: MirrorResult}} props
  */
 function Preview({ plan }) {
   const changes = plan.changes.map((change) => (change.action === 'change' ? change : { ...change, fields: [] }));

@@ -10,8 +10,8 @@ import { State } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 
 /**
- * @import { LinkSpec, MirrorPartition } from 'hadron-api'
- * @typedef {{name: string, spec: LinkSpec}} Link
+ * @import { LinkSpec, MirrorPartition, ObjectRow } from 'hadron-api'
+ * @typedef {Omit<ObjectRow, 'spec'> & {spec: LinkSpec}} Link
  * @typedef {{state: string, lagRecords: number | null, lagSeconds: number | null, lostOffsets: number | null}} Status
  */
 

@@ -75,7 +75,8 @@ export function PromoteDialog({ link, streams, mirrors, onClose }) {
  */
 function promotedDespite(thrown) {
   const failure = asApiError(thrown);
-  const { result, error } = failure.answer;
+  const { error } = failure.answer;
+  const result = /** @type {PromotionResult | undefined} */ (failure.answer.result);
   if (result?.promoted) return { ...result, failure };
   throw result ? new ApiError(failure.status, { error: { ...error, advice: 'read the new comparison' } }) : failure;
 }

@@ -13,7 +13,7 @@ import { KeyOf, placeOf } from '../messages/message.js';
 import { nameOf, NO_FILTERS, parkedStages } from './model.js';
 import { titleOf } from './orders.js';
 
-/** @import { InstanceHistory, PipelineSpec, PipelineStatus } from 'hadron-api' */
+/** @import { InstanceHistory, PipelineSpec, PipelineStatus, ReceiptRow, RunResult } from 'hadron-api' */
 
 /** The node cuts a key at 256 bytes, and a character has up to four. */
 const UNCUT_KEY_BYTES = 252;
@@ -56,7 +56,7 @@ export function StartInstance({ pipeline, spec: { triggers = [], unique } }) {
       needs=${[need('publish', pipeline.input)]} invalid=${invalid}
       request=${{ method: 'POST', path: `/pipelines/${name}/run`, query: { key, type }, body: value }}
       command=${['pipeline', 'run', name, key && `--key=${key}`, type && `--type=${type}`, operand(value)]}
-      done=${(/** @type {{id: string}} */ { id }) => `Published as ${pipeline.input}/${id}`}
+      done=${(/** @type {RunResult} */ { id }) => `Published as ${pipeline.input}/${id}`}
       onDone=${() => setParams({ ...NO_FILTERS, key, tab: null })}>
       <p>This publishes an event to ${pipeline.input}. Its other groups and pipelines get the event too.</p>
       ${pipeline.paused && html`<p><b>The instance starts when the pipeline is resumed.</b></p>`}
@@ -93,7 +93,7 @@ export function SendEvent({ instance, input, types, root }) {
     <${Action} label="Send event" icon="send" title="Send an event to ${titleOf(instance)}" confirm="Send"
       needs=${[need('publish', input), need('consume', input)]} unavailable=${key.value === null ? obstacle : ''}
       invalid=${invalid} onOpen=${() => setId(newId())} ...${publication(input, { key, value: { value }, headers })}
-      done=${(/** @type {{partition: number, offset: number}[]} */ [receipt]) => `Sent as ${input}/${placeOf(receipt)}`}>
+      done=${(/** @type {ReceiptRow[]} */ [receipt]) => `Sent as ${input}/${placeOf(receipt)}`}>
       <p>
         This publishes to ${input} with the key <${KeyOf} message=${keyed} />. Other instances of that key get the event too.
       </p>

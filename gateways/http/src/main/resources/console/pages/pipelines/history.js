@@ -6,13 +6,16 @@ import { Text } from '../../kit/text.js';
 import { formatTime, Time, useZone } from '../../kit/time.js';
 import { lookOf } from './model.js';
 
-/** @import { InstanceHistory, InstanceStageOutput, InstanceStep } from 'hadron-api' */
+/**
+ * @import { InstanceHistory, InstanceStageOutput, InstanceStep } from 'hadron-api'
+ * @typedef {Omit<InstanceStep, 'kind'> & {kind: InstanceStep['kind'] | 'STARTED'}} Line
+ */
 
 const ORDERS = ['RETRIED', 'RERUN', 'REVISED', 'COMPENSATING', 'RESOLVED', 'REDRIVEN'];
 const ENDS = ['DONE', 'GIVEN_UP', 'PARKED'];
 const TEXT_IN_WORDS = ['DEAD_LETTERED', 'REVISED'];
 
-/** @param {InstanceStep} step @param {InstanceHistory} instance */
+/** @param {Line} step @param {InstanceHistory} instance */
 function words(step, instance) {
   const { kind, attempt, text } = step;
   const stage = instance.stages.find(({ name }) => name === step.stage);
@@ -55,7 +58,7 @@ function outputLink(stage, { name, stream, partition, offset, placed, count }) {
 
 /**
  * The broker keeps only the outputs of a stage's last completion. A list that was given up has those of its done items.
- * @param {InstanceStep} step
+ * @param {Line} step
  * @param {InstanceHistory} instance
  */
 function outputsOf(step, { timeline, stages }) {
@@ -65,8 +68,8 @@ function outputsOf(step, { timeline, stages }) {
 
 /**
  * Of many failures in a row, the broker keeps the first and the last two.
- * @param {InstanceStep} step
- * @param {InstanceStep[]} earlier
+ * @param {Line} step
+ * @param {Line[]} earlier
  */
 function droppedBefore(step, earlier) {
   const previous = earlier.findLast(({ stage, index }) => stage === step.stage && index === step.index);
@@ -76,7 +79,7 @@ function droppedBefore(step, earlier) {
 /** @param {{instance: InstanceHistory}} props */
 export function History({ instance }) {
   useZone();
-  const start = /** @type {InstanceStep} */ ({ at: instance.started, kind: 'STARTED' });
+  const start = /** @type {Line} */ ({ at: instance.started, kind: 'STARTED' });
   const steps = [start, ...instance.timeline];
   const severalDays = new Set(steps.map(({ at }) => formatTime(at).split(' ')[0])).size > 1;
 

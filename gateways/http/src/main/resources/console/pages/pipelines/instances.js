@@ -174,7 +174,7 @@ export function Instances({ pipeline, spec }) {
       <${Table} label="Instances" columns=${COLUMNS} error=${error} empty=${empty}
         rows=${rows?.map((row) => ({ ...row, state: rowState(row, pipeline) }))}
         rowKey=${(/** @type {InstanceRow} */ row) => row.id} href=${linkTo} />
-      ${data?.length > limit && html`
+      ${data && data.length > limit && html`
         <div class="row">
           <span class="label">The newest ${count(limit)} are listed. The filters search all instances.</span>
           ${limit < MOST_ROWS && html`<${Button} small onClick=${() => setLimit(MOST_ROWS)}>Show more<//>`}

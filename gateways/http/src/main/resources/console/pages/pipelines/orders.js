@@ -10,7 +10,7 @@ import { Text, visible } from '../../kit/text.js';
 import { canOnlyBeCancelled, parkedStages } from './model.js';
 
 /**
- * @import { InstanceHistory } from 'hadron-api'
+ * @import { CancelResult, InstanceHistory, RetryResult } from 'hadron-api'
  * @typedef {{name: string, stage?: string, reason?: string, amount?: number, unavailable?: string}} Selection
  */
 
@@ -98,7 +98,7 @@ export function RetryParked({ label, kind, ...selection }) {
   return html`
     <${Action} small label=${label} kind=${kind} icon="rotate-ccw" title="Retry the parked instances?"
       confirm="Retry" unavailable=${unavailable} ...${order('retry', name, { parked: true, stage, reason, latest })}
-      done=${(/** @type {{retried: number}} */ { retried }) => `Retried ${plural(retried, 'instance')}`}>
+      done=${(/** @type {RetryResult} */ { retried }) => `Retried ${plural(retried, 'instance')}`}>
       <p>The parked stages get all their attempts again. Stages that are done do not run again.</p>
       ${matches(selection)}
       ${choice}
@@ -112,7 +112,7 @@ export function CancelParked(selection) {
   return html`
     <${Action} small label="Cancel all" icon="ban" title="Cancel the parked instances?" typeName=${name}
       unavailable=${unavailable} ...${order('cancel', name, { parked: true, stage, reason, compensate })}
-      done=${(/** @type {{cancelled: number}} */ { cancelled }) => `Cancelled ${plural(cancelled, 'instance')}`}>
+      done=${(/** @type {CancelResult} */ { cancelled }) => `Cancelled ${plural(cancelled, 'instance')}`}>
       <p>Their remaining stages never run. Outputs of finished stages stay.</p>
       ${matches(selection)}
       ${choice}

@@ -10,7 +10,7 @@ import { Text } from '../../kit/text.js';
 import { titleOf } from './orders.js';
 
 /**
- * @import { InstanceHistory, InstanceStage } from 'hadron-api'
+ * @import { InstanceHistory, InstanceStage, ResolveResult } from 'hadron-api'
  * @import { OutputSpec, StageSpec } from './model.js'
  */
 
@@ -97,7 +97,7 @@ export function Resolve({ instance, stage, declared, label }) {
     <${Action} label=${label} icon="check" title="Resolve ${name} of ${titleOf(instance)}" confirm="Resolve"
       needs=${[need('manage', pipeline)]} invalid=${invalid} onOpen=${() => setOutcome('')} request=${request}
       command=${['pipeline', 'resolve', pipeline, id, name, ...flags]}
-      done=${(/** @type {{alreadyApplied: boolean}} */ { alreadyApplied }) =>
+      done=${(/** @type {ResolveResult} */ { alreadyApplied }) =>
         (alreadyApplied ? `Nothing changed: ${name} was resolved before` : `Resolved ${name}`)}>
       <${UnknownOutcome} stage=${stage} />
       ${items !== null && html`

@@ -49,7 +49,7 @@ export function StageDetails({ pipeline, spec, name }) {
     ['In back-off', count(stage.backingOff)],
     ['Timeout', timeout],
     ['Attempts', retry && `up to ${count(retry.maxAttempts)}`],
-    ['Back-off', retry && `${retry.backoff.from} to ${retry.backoff.to}`],
+    ['Back-off', retry?.backoff && `${retry.backoff.from} to ${retry.backoff.to}`],
     ['Unknown outcome', retry?.onUnknown === 'park' && 'parks the stage'],
     ['Needs', declared?.dependencies?.join(', ')],
     ['Uses', declared?.uses?.join(', ')],

@@ -74,7 +74,8 @@ function Details({ source, records, lag, parked, skipped, throttledMs, lastProgr
       <${Figure} label="Throttled" value=${duration(throttledMs)} hint="by rate limits" />
     <//>
     ${tasks.length > 0 && html`
-      <${Table} label="Tasks" columns=${TASKS} rows=${tasks} rowKey=${(/** @type {ConnectorTask} */ task) => task.id} />`}
+      <${Table} label="Tasks" columns=${TASKS} rows=${tasks}
+        rowKey=${(/** @type {ConnectorTask} */ task) => task.id} />`}
     ${facts.length > 0 && html`<${Card} title="Reported"><${Facts} items=${facts} /><//>`}`;
 }
 
