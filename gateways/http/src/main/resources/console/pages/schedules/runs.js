@@ -13,7 +13,7 @@ import { Badge, instanceHref, nameOf, openMs, rowState } from '../pipelines/mode
 
 /**
  * @import { Message } from '../messages/message.js'
- * @import { InstanceRow, Pipeline } from '../pipelines/model.js'
+ * @import { InstanceRow, PipelineStatus } from 'hadron-api'
  * @typedef {{namespace: string, name: string, stream: string, last: string | null}} Props
  * @typedef {{event: Message, instance?: InstanceRow}} Run
  */
@@ -53,7 +53,7 @@ async function readEvents({ namespace, name, stream }, signal) {
 
 /** @param {Props} schedule @param {AbortSignal} signal @returns {Promise<InstanceRow[]>} */
 async function readInstances({ namespace, name, stream }, signal) {
-  /** @type {Pipeline[]} */
+  /** @type {PipelineStatus[]} */
   const pipelines = await get('/pipelines', { namespace }, signal);
   // Other publishers may use the same key.
   const query = { key: name, newest: true, limit: 5 * RUNS };
