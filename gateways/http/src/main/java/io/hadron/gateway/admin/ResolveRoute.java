@@ -29,7 +29,7 @@ final class ResolveRoute {
                 .command("pipeline resolve")
                 .params(PipelineRoutes.INSTANCE.required(), STAGE, INDEX, OUTPUTS, REJECT)
                 .body(
-                        "application/json",
+                        ResolveBody.class,
                         "An object with outputs, as a worker gives them, or with reject and the reason.")
                 .answers(ResolveResult.class, ResolveRoute::resolve);
     }
