@@ -1,6 +1,5 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.fields.GroupFields;
@@ -298,14 +297,6 @@ final class MirrorDocuments {
             outputs.add(new ObjectRef("Stream", namespace, document.deadLetter()));
         }
         return outputs;
-    }
-
-    static List<ObjectRef> outputs(String namespace, JsonNode spec) {
-        return outputs(namespace, view(spec));
-    }
-
-    static SpecView view(JsonNode spec) {
-        return DocumentViews.of("spec: " + spec).spec();
     }
 
     private boolean follows(ObjectRef ref) {

@@ -1,6 +1,5 @@
 package io.hadron.operations.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.core.fields.FieldPath;
 import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.DataSize;
@@ -47,9 +46,5 @@ final class ShorterLimits {
 
     private static long millis(String text) {
         return DurationText.parse(text).toMillis();
-    }
-
-    static List<String> of(JsonNode original, JsonNode mirror) {
-        return of(MirrorDocuments.view(original), MirrorDocuments.view(mirror));
     }
 }

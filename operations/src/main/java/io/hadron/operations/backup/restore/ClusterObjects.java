@@ -1,6 +1,5 @@
 package io.hadron.operations.backup.restore;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
@@ -63,10 +62,6 @@ final class ClusterObjects {
         return info == null
                 ? DocumentView.NONE
                 : documents.computeIfAbsent(ref, _ -> DocumentViews.of(info));
-    }
-
-    ObjectNode document(ObjectRef ref) {
-        return DocumentViews.json(view(ref).fields());
     }
 
     /** Returns true if this restore has created the object, and has not finished it. */

@@ -119,10 +119,7 @@ class FormatTwoTest {
     void aKilledRestoreIsResumedOrGivenUp() throws Exception {
         long mostGivenUp = 0;
         for (int uses = 0; isKilled(uses); uses++) {
-            if (new ClusterObjects(admin, "")
-                    .document(Draft.stream("shop/orders"))
-                    .path("spec")
-                    .has("mirror")) {
+            if (new ClusterObjects(admin, "").view(Draft.stream("shop/orders")).isMirror()) {
                 mostGivenUp =
                         Math.max(
                                 mostGivenUp,

@@ -3,7 +3,6 @@ package io.hadron.operations.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -16,9 +15,10 @@ import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
+import io.hadron.ddl.DocumentView;
 import io.hadron.operations.Call;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
@@ -136,19 +136,20 @@ class RestoreTest {
         for (SavedDocument saved : newest().contents().documents()) {
             if (!saved.ref().name().equals("clicks") && !Owned.isOwned(saved.ref().name())) {
                 assertHas(
-                        RenderedYaml.read(new ClusterObjects(admin, "").get(saved.ref()).yaml()),
-                        RenderedYaml.read(saved.yaml()));
+                        DocumentViews.of(new ClusterObjects(admin, "").get(saved.ref()).yaml()),
+                        DocumentViews.of(saved.yaml()));
             }
         }
     }
 
     /** Later versions may render more fields. */
-    private static void assertHas(ObjectNode document, ObjectNode saved) {
-        assertThat(document.path("metadata")).isEqualTo(saved.path("metadata"));
-        assertThat(document.toString()).doesNotContain("restor", "mirror");
-        saved.path("spec")
-                .forEachEntry((field, value) ->
-                        assertThat(document.path("spec").path(field)).isEqualTo(value));
+    private static void assertHas(DocumentView document, DocumentView saved) {
+        assertThat(document.fields().get("metadata")).isEqualTo(saved.fields().get("metadata"));
+        assertThat(document.yaml()).doesNotContain("restor", "mirror");
+        saved.spec()
+                .fields()
+                .forEach((field, value) ->
+                        assertThat(document.spec().fields()).containsEntry(field, value));
     }
 
     private void assertRefused(
@@ -199,14 +200,14 @@ class RestoreTest {
     void repeatingResumesAfterAKillAtEveryStep() {
         Set<String> states = new HashSet<>();
         for (int uses = 0; isKilled(uses); uses++) {
-            ObjectNode orders = new ClusterObjects(admin, "").document(Draft.stream(ORDERS));
+            DocumentView orders = new ClusterObjects(admin, "").view(Draft.stream(ORDERS));
             states.add(
-                    orders.isEmpty()
+                    orders.equals(DocumentView.NONE)
                             ? "absent"
-                            : orders.path("spec").has("mirror") ? "mirror" : "promoted");
-            if (!orders.isEmpty()) {
+                            : orders.isMirror() ? "mirror" : "promoted");
+            if (!orders.equals(DocumentView.NONE)) {
                 assertRefused(call, store, only(ORDERS), "from an unfinished restore");
-                if (!orders.path("spec").has("mirror")) {
+                if (!orders.isMirror()) {
                     assertThatThrownBy(() -> GivingUp.run(call, store, ALL))
                             .hasMessageContaining("may have new records");
                 }
