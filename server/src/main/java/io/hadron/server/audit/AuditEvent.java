@@ -35,9 +35,6 @@ public record AuditEvent(
     /** The request failed, but may have taken effect. */
     public static final String UNKNOWN = "UNKNOWN";
 
-    /** Ends the detail of a trim that deletes dead letters. */
-    public static final String DEAD_LETTERS = ", dead letters";
-
     public static final int MAX_OBJECTS = 100;
     public static final int MAX_DETAIL = 4_000;
     private static final int MAX_NAME = 400;

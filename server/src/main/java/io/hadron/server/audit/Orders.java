@@ -4,7 +4,6 @@ import io.hadron.proto.wire.FieldChange;
 import io.hadron.proto.wire.PipelineOrder;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * Names the command behind a request. Many commands share one request: a connector is paused
@@ -15,19 +14,20 @@ public final class Orders {
     /** A trim of a stream that holds dead letters. */
     public static final String PURGE = "dlq purge";
 
-    private static final Pattern RESET = Pattern.compile("; spec\\.reset: [^;]*@\\d+(;|$)");
-
     private Orders() {}
 
     /** Returns the words after {@code hadron}, or an empty text for a request that is no order. */
     static String of(AuditEvent event) {
         String object = event.objects().isEmpty() ? "" : event.objects().getFirst();
         String kind = kindOf(object);
-        String detail = event.detail();
+
         boolean done = event.type() == AuditEvent.Type.CHANGE;
         String words = event.method().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String given = event.order().isEmpty() ? words : event.order();
         return switch (event.method()) {
-            case "APPLY" -> done ? applied(kind, detail) : words;
+            // An apply that has changed nothing has only its objects.
+            case "APPLY" ->
+                    event.order().isEmpty() && done ? applied(object, "", List.of()) : given;
             case "GROUP_PAUSE", "GROUP_RESUME" ->
                     kind.isEmpty() ? words : words.replace("group", kind);
             case "GROUP_SEEK" -> kind.equals("connector") ? "connector reset" : words;
@@ -35,20 +35,7 @@ public final class Orders {
             case "KAFKA_GROUP_SEEK" -> "group seek";
             case "KAFKA_OFFSET_COMMIT" -> done ? "group seek" : "";
             case "KAFKA_GROUP_DELETE", "KAFKA_DELETE_GROUPS" -> "group delete";
-            case "TRIM" -> detail.endsWith(AuditEvent.DEAD_LETTERS) ? "dlq purge" : words;
-            case "PIPELINE_ORDER" ->
-                    !done
-                            ? words
-                            : detail.startsWith("redrive")
-                                    ? "dlq redrive"
-                                    : "pipeline " + detail.split("[ ,]", -1)[0];
-            case "NODE_MODE" ->
-                    switch (detail.toLowerCase(Locale.ROOT)) {
-                        case "draining" -> "node drain";
-                        case "cordoned" -> "node cordon";
-                        case "active" -> "node uncordon";
-                        default -> words;
-                    };
+            case "TRIM", "PIPELINE_ORDER", "NODE_MODE" -> given;
             case "MAINTENANCE", "REBALANCE", "RECOVER", "UPGRADE" -> "cluster " + words;
             case "SECURITY_UNDO" -> "cluster secure --undo";
             case "PROMOTE" -> "link promote";
@@ -123,27 +110,5 @@ public final class Orders {
 
     private static String kindOf(String object) {
         return object.split("/", -1)[0].toLowerCase(Locale.ROOT);
-    }
-
-    /** The detail of an apply is its action, followed by the changed fields. */
-    private static String applied(String kind, String detail) {
-        if (detail.contains("hadron/restoring: ")) {
-            return "backup restore";
-        }
-        if (detail.startsWith("create") && detail.contains("; spec.mirror")) {
-            return "link mirror";
-        }
-        if (detail.startsWith("change; spec.skip: ") && !detail.contains("(removed)")) {
-            return "connector skip";
-        }
-        return switch (kind) {
-            case "job" -> detail.startsWith("create") ? "job submit" : "apply";
-            case "plugin" -> detail.startsWith("delete") ? "apply" : "plugin push";
-            case "connector" ->
-                    !detail.startsWith("create") && RESET.matcher(detail).find()
-                            ? "connector reset"
-                            : "apply";
-            default -> "apply";
-        };
     }
 }
