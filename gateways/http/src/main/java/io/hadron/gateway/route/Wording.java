@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites advice for HTTP: flags become parameters, and commands become routes. Local commands
- * stay.
+ * stay. It knows only their syntax; {@link HttpAdvice} has the advice with other words.
  */
 final class Wording {
     /**
@@ -36,24 +36,22 @@ final class Wording {
                             + ")?){0,5})|"
                             + FLAG.pattern());
     private static final Pattern HYPHEN = Pattern.compile("-([a-z])");
-    private static final String BEARER = "Send the header \"Authorization: Bearer TOKEN\".";
 
-    /** Advice that no rule translates. */
-    private static final List<Map.Entry<Pattern, String>> PHRASES =
+    /** The commands and flags whose routes follow no rule. */
+    private static final List<Map.Entry<Pattern, String>> IRREGULAR =
             List.of(
-                    phrase("Set HADRON_TOKEN .*|Pass a token with --token .*", BEARER),
-                    phrase("Send the secret alone, .*", BEARER),
-                    phrase(", with --url| --yes", ""),
-                    phrase(
-                            "hadron get (\\S+) -o yaml > FILE, .*",
-                            "GET /api/v1/objects/$1?o=yaml, edit the document, then POST it to /api/v1/apply"),
-                    phrase("hadron get ([A-Z]\\w+|roles)$", "GET /api/v1/objects?kind=$1"),
-                    phrase("hadron cluster secure --undo", "POST /api/v1/cluster/secure?undo=true"),
-                    phrase(
-                            "hadron link promote (\\S+) (\\S+/\\S+)$",
+                    exchange(" --yes", ""),
+                    exchange(
+                            "hadron get ([A-Z]\\w+|roles)(?![\\w/]| [-A-Z])",
+                            "GET /api/v1/objects?kind=$1"),
+                    exchange(
+                            "hadron cluster secure --undo",
+                            "POST /api/v1/cluster/secure?undo=true"),
+                    exchange(
+                            "hadron link promote (\\S+) (\\S+/\\S+)",
                             "POST /api/v1/links/$1/promote?stream=$2"),
-                    phrase("hadron doctor", "GET /api/v1/findings"),
-                    phrase("hadron login( --user NAME)?", "POST /api/v1/session"));
+                    exchange("hadron doctor", "GET /api/v1/findings"),
+                    exchange("hadron login( --user NAME)?", "POST /api/v1/session"));
 
     private final List<Route> routes;
 
@@ -61,7 +59,7 @@ final class Wording {
         this.routes = routes;
     }
 
-    private static Map.Entry<Pattern, String> phrase(String pattern, String replacement) {
+    private static Map.Entry<Pattern, String> exchange(String pattern, String replacement) {
         return Map.entry(Pattern.compile(pattern), replacement);
     }
 
@@ -78,8 +76,8 @@ final class Wording {
 
     String advice(String text, @Nullable Route route) {
         String result = HttpAdvice.byCode(AccessTokens.hide(text));
-        for (Map.Entry<Pattern, String> phrase : PHRASES) {
-            result = phrase.getKey().matcher(result).replaceAll(phrase.getValue());
+        for (Map.Entry<Pattern, String> exchange : IRREGULAR) {
+            result = exchange.getKey().matcher(result).replaceAll(exchange.getValue());
         }
         return ADVICE.matcher(result)
                 .replaceAll(found ->
