@@ -5,6 +5,7 @@ import io.hadron.client.Problem;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
@@ -79,14 +80,13 @@ final class ChangeSets {
     void check(Admin admin) {
         List<Problem> problems = new ArrayList<>();
         for (int i = 0; i < sets.size(); i++) {
-            for (Problem problem : admin.plan(sets.get(i)).problems()) {
-                // The objects of the earlier sets do not exist yet.
-                if (i == 0
-                        || !(problem.code().matches("UNKNOWN_(NAMESPACE|STREAM|OBJECT|ROLE)")
-                                || problem.message().endsWith("which does not exist"))) {
-                    problems.add(problem);
-                }
-            }
+            // The objects of the earlier sets do not exist yet.
+            problems.addAll(
+                    i == 0
+                            ? admin.plan(sets.get(i)).problems()
+                            : ClientTools.of(admin)
+                                    .causes()
+                                    .problemsBesideMissingObjects(sets.get(i)));
         }
         if (!problems.isEmpty()) {
             boolean tooFewNodes =
