@@ -2,6 +2,11 @@ package io.hadron.outbox;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.Dedupe;
+import io.hadron.ddl.DocumentView;
+import io.hadron.ddl.YamlException;
 import io.hadron.proto.ErrorCode;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -191,7 +196,7 @@ public final class Connector {
         String[] name = targets.of(config.stream()).publisher().stream().split("/", 2);
         boolean integers =
                 client.admin().get("Stream", name[0], name[1]).stream()
-                        .anyMatch(stream -> stream.yaml().contains("\n    ids: integer\n"));
+                        .anyMatch(Connector::hasIntegerIds);
         if (integers && !table.columns().hasNumericIds()) {
             throw new OutboxException(
                     config.stream()
@@ -199,6 +204,18 @@ public final class Connector {
                             + config.table()
                             + " are no numbers",
                     "choose a stream with dedupe: {ids: text}");
+        }
+    }
+
+    private static boolean hasIntegerIds(ObjectInfo stream) {
+        try {
+            return DocumentView.parse(stream.yaml())
+                    .spec()
+                    .is(StreamFields.IDS, Dedupe.IdKind.INTEGER);
+        } catch (YamlException e) {
+            throw new OutboxException(
+                    "cannot read the document of " + stream.ref() + ": " + e.getMessage(),
+                    "run the connector in the version of the nodes");
         }
     }
 
