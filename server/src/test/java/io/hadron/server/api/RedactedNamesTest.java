@@ -3,13 +3,18 @@ package io.hadron.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Identity;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.NamingText.Mention;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.ddl.DdlParser;
+import io.hadron.ddl.SourceFile;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
@@ -92,6 +97,22 @@ class RedactedNamesTest {
 
         assertThat(failure.getMessage()).isEqualTo("another object");
         assertThat(failure.getProblems(0).getAdvice()).startsWith("ask an administrator");
+    }
+
+    @Test
+    void thePlannerMarksTheStreamsOfARing() {
+        String ring =
+                "{kind: Pipeline, metadata: {name: ring}, spec: {input: stock, stages: [{name: a, outputs: [{name: b, stream: stock}]}]}}";
+        var parsed =
+                DdlParser.parse(
+                        List.of(new SourceFile("ring.yaml", ring)), new NamespaceName("shop"));
+        var plan =
+                Planner.plan(
+                        STATE, ChangeSet.apply("", parsed.documents(), ChangeSet.Options.NONE));
+
+        assertThat(plan.problems().getFirst().text().mentions())
+                .extracting(Mention::object)
+                .containsExactly("Stream/shop/stock", "Stream/shop/stock");
     }
 
     @Test

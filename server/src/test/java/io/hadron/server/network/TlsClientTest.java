@@ -9,6 +9,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.TlsOptions;
 import io.hadron.control.session.Failures;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.server.certs.CertificateFolder;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.ServerConfig;
@@ -92,9 +93,11 @@ class TlsClientTest {
                 .hasMessageNotContaining("gave up")
                 .isInstanceOfSatisfying(
                         HadronException.Unauthorized.class,
-                        refusal ->
-                                assertThat(refusal.outcome())
-                                        .isEqualTo(HadronException.Outcome.DEFINITE));
+                        refusal -> {
+                            assertThat(refusal.outcome())
+                                    .isEqualTo(HadronException.Outcome.DEFINITE);
+                            assertThat(refusal.why()).isEqualTo(FailureCause.TLS);
+                        });
         assertThat(handler.opened).as("HELLOs that were read").hasValue(0);
     }
 
