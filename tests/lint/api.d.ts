@@ -435,11 +435,11 @@ export interface DeadLetterRow {
   /** the stage that was given up; only for a pipeline */
   stage?: string;
   /** text or Base64; null = none */
-  key: RecordKey;
+  key: string | null;
   /** present if the key is not UTF-8 */
   keyEncoding?: 'base64';
   /** text or Base64; null = none */
-  value: RecordValue;
+  value: string | null;
   /** present if the value is not UTF-8 */
   valueEncoding?: 'base64';
   /** the key, the value or a header is cut to the size of the preview */
@@ -448,6 +448,8 @@ export interface DeadLetterRow {
   valueBytes?: number;
   /** by name, without those that the broker has added to the letter */
   headers: RecordHeaders;
+  /** never sent; released schemas name it. The record in the dead-letter stream has the order */
+  headerOrder?: string[];
   /** partition/offset, which names the letter in a redrive */
   letter: string;
   /** whether a redrive has sent it back */
@@ -1099,9 +1101,9 @@ export interface JobRow {
   /** the text that its code has reported */
   note: string | null;
   /** the name of its code */
-  run: string | null;
+  run: string;
   /** the type of its input */
-  source: string | null;
+  source: string;
   /** older jobs with this lock run first */
   lock: string | null;
   /** the workers that run its tasks now */
@@ -1748,9 +1750,9 @@ export interface ObjectStatusOfJob {
   /** the text that its code has reported */
   note: string | null;
   /** the name of its code */
-  run: string | null;
+  run: string;
   /** the type of its input */
-  source: string | null;
+  source: string;
   /** older jobs with this lock run first */
   lock: string | null;
   /** the workers that run its tasks now */
@@ -2457,6 +2459,14 @@ export interface RerunResult {
   pipeline: string;
   /** the instance with the number of its new run, such as 0/42#2 */
   id: string;
+}
+
+/** The outcome of a parked stage: either outputs or reject. */
+export interface ResolveBody {
+  /** the work was done, with these outputs by name */
+  outputs?: Record<string, TaskOutput>;
+  /** why the work was not done */
+  reject?: string;
 }
 
 /** The result of resolving a parked stage. */
