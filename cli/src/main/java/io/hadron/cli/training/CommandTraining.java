@@ -16,6 +16,8 @@ public final class CommandTraining {
             List.of(
                     "--help",
                     "pub --help",
+                    // An option before the command loads all commands, with their tables.
+                    "-o json stream --help",
                     "stream create train --partitions 2",
                     "stream list",
                     "stream list -o table",
