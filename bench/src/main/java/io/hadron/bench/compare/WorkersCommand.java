@@ -2,11 +2,13 @@ package io.hadron.bench.compare;
 
 import io.hadron.bench.load.BenchDocument;
 import io.hadron.client.HadronClient;
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -25,13 +27,16 @@ public final class WorkersCommand extends PartsCommand {
         LINES,
         WEBHOOK,
         RATE,
-        TAKEOVER
+        TAKEOVER,
+        PYTHON,
+        TYPESCRIPT
     }
 
     @Option(
             names = "--only",
             split = ",",
-            description = "Run only these parts: turns, lines, webhook, rate, takeover.")
+            description =
+                    "Run only these parts: turns, lines, webhook, rate, takeover, python, typescript.")
     List<Part> only = new ArrayList<>();
 
     @Option(names = "--rounds", description = "Measurements of each figure (${DEFAULT-VALUE}).")
@@ -52,8 +57,10 @@ public final class WorkersCommand extends PartsCommand {
 
     private void measure(Path work, Findings findings) throws IOException {
         Path script = HadronLauncher.script();
+        HttpApi api = new HttpApi(LocalPorts.free());
+        Map<String, String> variables = Map.of("HADRON_ADMIN_PORT", Integer.toString(api.port()));
         try (Broker node =
-                        new HadronLauncher(script, "", 1)
+                        new HadronLauncher(script, "", 1, variables)
                                 .start(Directories.fresh(work, "node"), true);
                 HadronClient client = HadronClient.connect(node.url())) {
             for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
@@ -62,6 +69,7 @@ public final class WorkersCommand extends PartsCommand {
                 client.admin().apply(BenchDocument.of("Namespace", name, ""));
                 measure(
                         part,
+                        api,
                         new WorkerRun(
                                 script,
                                 Directories.fresh(work, name),
@@ -73,13 +81,15 @@ public final class WorkersCommand extends PartsCommand {
         }
     }
 
-    private void measure(Part part, WorkerRun run) throws IOException {
+    private void measure(Part part, HttpApi api, WorkerRun run) throws IOException {
         switch (part) {
             case TURNS -> new WorkerTurns(run).rates();
             case LINES -> lines(run);
             case WEBHOOK -> new WorkerCalls(run).unlimited();
             case RATE -> new WorkerCalls(run).limited();
             case TAKEOVER -> new WorkerTurns(run).changes();
+            case PYTHON -> new ClientTasks(run, home, api).python();
+            case TYPESCRIPT -> new ClientTasks(run, home, api).typeScript();
         }
     }
 
