@@ -67,7 +67,9 @@ final class Journal implements CommitLog {
                 new JournalFrame(
                         position,
                         synced.get(),
-                        (always ? JournalFrame.PADDED : 0) | (last ? JournalFrame.LAST : 0),
+                        (always ? JournalFrame.PADDED : 0)
+                                | (last ? JournalFrame.LAST : 0)
+                                | (file.isReused() ? JournalFrame.REUSED : 0),
                         batches,
                         JournalFrame.Part.of(List.of(encoded)));
         // The database may flush a pointer at any time, so its batch must be on the disk.

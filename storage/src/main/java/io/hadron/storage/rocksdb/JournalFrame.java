@@ -25,6 +25,9 @@ record JournalFrame(JournalPosition at, long synced, int flags, Part payloads, P
     /** The frame's blocks and the block after them were on the disk before it was written. */
     static final int INSIDE = 4;
 
+    /** The file had other contents before, which go on after its last frame. */
+    static final int REUSED = 8;
+
     private static final int CRC_AT = 60;
 
     /** The size and the CRC-32C of a part of the frame. */
@@ -46,6 +49,10 @@ record JournalFrame(JournalPosition at, long synced, int flags, Part payloads, P
 
     boolean last() {
         return (flags & LAST) != 0;
+    }
+
+    boolean reused() {
+        return (flags & REUSED) != 0;
     }
 
     JournalFrame inside() {

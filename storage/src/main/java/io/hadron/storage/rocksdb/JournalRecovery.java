@@ -68,7 +68,7 @@ record JournalRecovery(
 
     @Override
     public boolean machineDied() {
-        return tail.torn() != null;
+        return tail.machineDied();
     }
 
     @Override

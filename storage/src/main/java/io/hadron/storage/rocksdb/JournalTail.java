@@ -10,9 +10,10 @@ import org.rocksdb.RocksDBException;
 /**
  * The end of the journal's whole commits. Tells a tear from damage, by the rules of ADR 86.
  *
- * @param torn the file with remains that a kill of the process does not explain, or null
+ * @param torn the file with remains that may be those of an acknowledged commit, or null
+ * @param machineDied true if a kill of the process does not explain these remains
  */
-record JournalTail(JournalPosition end, @Nullable Path torn) {
+record JournalTail(JournalPosition end, @Nullable Path torn, boolean machineDied) {
     /**
      * Follows the journal from a position. Changes nothing.
      *
@@ -31,7 +32,7 @@ record JournalTail(JournalPosition end, @Nullable Path torn) {
                 end = last.after();
             }
             if (stop.how() == PastStop.How.CLEAN) {
-                return new JournalTail(end, null); // the witness knows the last commit
+                return new JournalTail(end, null, false); // the witness knows the last commit
             }
             Path file = PayloadFile.path(dir, end.file());
             if (Files.notExists(file)) {
@@ -43,7 +44,7 @@ record JournalTail(JournalPosition end, @Nullable Path torn) {
                     && later == null
                     && last.commit() > stop.before().synced()
                     && !reader.hasWholePayloads(last)) {
-                return new JournalTail(last.at(), PayloadFile.path(dir, last.at().file()));
+                return new JournalTail(last.at(), PayloadFile.path(dir, last.at().file()), true);
             }
             long size = Files.size(file);
             boolean always = stop.mode() == SyncMode.ALWAYS;
@@ -64,12 +65,17 @@ record JournalTail(JournalPosition end, @Nullable Path torn) {
             if (later != null) {
                 killed = later.at().equals(end) && isUnfinished(later, size);
             } else if (always) {
-                // A full file may be a reused one, with any bytes after the last frame.
-                killed = size >= end.offset() && (size >= fullBytes || !reader.hasRemains(end));
+                // A reused file has any bytes after the last frame. Before its first one, only its
+                // size tells.
+                JournalFrame first = end.offset() == 0 ? null : reader.first(end.file());
+                boolean reused = first == null ? size >= fullBytes / 2 : first.reused();
+                killed = size >= end.offset() && (reused || !reader.hasRemains(end));
             } else {
                 killed = size == end.offset(); // in these modes, files grow only by frames
             }
-            return new JournalTail(end, killed ? null : file);
+            // A kill can also end a write over existing blocks, which then looks like damage.
+            boolean interrupted = always && later != null && later.at().equals(end);
+            return new JournalTail(end, killed ? null : file, !killed && !interrupted);
         }
     }
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,9 @@ class JournalDamageTest {
     private Fixture killed(int commits, Step last) throws Exception {
         Fixture fixture = new Fixture(dir.resolve("data"));
         fixture.config = fixture.config.withSync(mode);
-        fixture.payloads = Fixture.pointing((IN_FILE - 1L) * FRAME + 1);
+        // Periodic work would end files early, and delete spare ones.
+        fixture.payloads =
+                new PayloadPolicy(0, 0, (IN_FILE - 1L) * FRAME + 1, 16, 0, Duration.ofDays(1));
         try (RocksStore store = fixture.create()) {
             byte[] witness = Files.readAllBytes(fixture.config.dir().resolve("witness"));
             fixture.append(store, 1, commits, 5_000);
@@ -173,6 +176,35 @@ class JournalDamageTest {
         int length = (commits - 1) * DirectAccess.BLOCK + keptOfLastFrame;
         Files.write(killed.liveLog(), Arrays.copyOf(Files.readAllBytes(killed.liveLog()), length));
         isRefused(killed, "was cut");
+    }
+
+    @Test
+    void aWriteThatAKillHasEndedIsNoCrashOfTheMachine() throws Exception {
+        Fixture killed = killed(5, _ -> {});
+        fillSector(killed.liveLog(), 4 * FRAME + IN_CHANGES, 0);
+        StoreOpening opening = killed.reopen();
+        try (Store store = Fixture.store(opening)) {
+            assertThat(opening).isInstanceOf(StoreOpening.ProcessCrash.class);
+            assertThat(store.bounds(1).end()).isEqualTo(4);
+        }
+        assertThat(killed.config.dir().resolve("set-aside")).exists();
+    }
+
+    @Test
+    void theOldBytesOfAShortReusedFileAreNoTear() throws Exception {
+        byte[] old = new byte[(IN_FILE - 2) * FRAME];
+        Arrays.fill(old, (byte) 7);
+        Fixture killed =
+                killed(
+                        IN_FILE - 1,
+                        store -> {
+                            SpareFiles spares = store.engine().payloads().spares();
+                            spares.add(Files.write(spares.path(0), old));
+                            new Fixture(dir).append(store, 1, 2, 5_000);
+                        });
+        assertThat(killed.liveLog()).hasSize(old.length);
+        opensWith(killed, IN_FILE + 1, 0);
+        assertThat(killed.config.dir().resolve("set-aside")).doesNotExist();
     }
 
     /** The checksum of a batch does not cover the leader's term, at byte 12. */
