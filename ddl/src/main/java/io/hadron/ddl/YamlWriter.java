@@ -37,7 +37,7 @@ public final class YamlWriter {
     }
 
     /**
-     * Writes any tree. A field whose String ends with a line break becomes a block of text.
+     * Writes any tree. A field whose String is whole lines of plain text becomes a block.
      *
      * @param scalar spells the names of fields, and all other values
      */
@@ -65,11 +65,18 @@ public final class YamlWriter {
         if (value instanceof Map || value instanceof List) {
             out.append('\n');
             node(value, indent + "  ");
-        } else if (value instanceof String text && text.endsWith("\n")) {
+        } else if (value instanceof String text && fitsBlock(text)) {
             out.append(" |\n").append(text.indent(indent.length() + 2));
         } else {
             node(value, " ");
         }
+    }
+
+    /** A block drops the first line's indentation and blank last lines, and has no escapes. */
+    private static boolean fitsBlock(String text) {
+        return !text.isBlank()
+                && text.equals(text.strip() + "\n")
+                && text.chars().allMatch(c -> c == '\n' || (c >= ' ' && c <= '~'));
     }
 
     private void item(Object item, String indent) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.QuotedText;
 import io.hadron.core.model.StreamType;
 import io.hadron.ddl.DocumentView;
 import io.hadron.ddl.SpecView;
@@ -86,6 +87,21 @@ class DocumentViewsTest {
             }
         }
         assertThat(specs.get(1).fields()).isSameAs(specs.get(0).fields());
+    }
+
+    @Test
+    void writesTextsWithALastLineBreakExactly() {
+        var texts = List.of("\n", "a\r\n", "a\n\n", " a\n", " a\nb\n", "\b\n", "a\n\n b\n");
+        for (String text : texts) {
+            DocumentView view = DocumentViews.of("end: " + QuotedText.of(text) + "\nnext: 1\n");
+            assertThat(read(view.yaml()).get("end").textValue()).isEqualTo(text);
+        }
+    }
+
+    @Test
+    void writesPlainLinesAsABlock() {
+        String yaml = "text: |\n  first\n  second\n";
+        assertThat(DocumentViews.of(yaml).yaml()).isEqualTo(yaml);
     }
 
     private static JsonNode read(String yaml) {
