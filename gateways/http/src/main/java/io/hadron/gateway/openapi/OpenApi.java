@@ -151,7 +151,7 @@ public final class OpenApi {
                 .forEach((type, description) -> {
                     ObjectNode schema =
                             type.equals(JSON) && json != null
-                                    ? Json.object().set("allOf", Json.array().add(schema(json)))
+                                    ? bodySchema(json)
                                     : type.endsWith("+json")
                                             ? Json.object()
                                             : text().put("format", "binary");
@@ -160,6 +160,22 @@ public final class OpenApi {
                             .set("schema", schema.put("description", description));
                 });
         return body;
+    }
+
+    /** A spec in a request is looser than a stored one: parameters and defaults complete it. */
+    private static ObjectNode bodySchema(JsonType type) {
+        if (type.type() != JsonNode.class || type.name().isEmpty()) {
+            return Json.object().set("allOf", Json.array().add(schema(type)));
+        }
+        ObjectNode spec = (ObjectNode) resource("schemas.json").required(type.name());
+        spec.remove("required");
+        // Maps also take flags and fractions, and store them as texts.
+        for (JsonNode field : spec.path("properties")) {
+            if (field.has("additionalProperties")) {
+                ((ObjectNode) field).putObject("additionalProperties");
+            }
+        }
+        return spec;
     }
 
     private static ObjectNode answer(Route route) {

@@ -38,6 +38,17 @@ class OpenApiTest {
     }
 
     @Test
+    void theBodyOfANewJobNeedsNoFieldThatTheNodeInfers() {
+        var body =
+                document.ok()
+                        .path("paths")
+                        .path("/jobs/{namespace}/{name}")
+                        .at("/post/requestBody/content/application~1json/schema");
+        assertThat(body.path("properties").has("source")).isTrue();
+        assertThat(body.has("required")).isFalse();
+    }
+
+    @Test
     void anEditorGetsTheSchemaOfDocumentsWithoutAToken() {
         assertThat(
                         Json.texts(
