@@ -79,7 +79,8 @@ export function GroupState({ group }) {
  */
 export function NodeText({ text }) {
   useZone();
-  const zoned = text.replace(/(?<= )\d{4}-[\d-]{5}T[\d:.]+Z(?=[ ,;)]|$)/g, (time) => formatTime(time));
+  // A user's key, which may hold a time, stands before a colon.
+  const zoned = text.replace(/(?<= )\d{4}-[\d-]{5}T[\d:.]+Z(?=[ ,;)]|$)(?!.*: )/gs, (time) => formatTime(time));
   return html`<${Text} value=${zoned.charAt(0).toUpperCase() + zoned.slice(1)} max=${1000} />`;
 }
 
