@@ -232,6 +232,8 @@ public final class BackupRun implements AutoCloseable {
         }
         var views = DocumentViews.sharingTexts();
         saved.documents().stream()
+                // Parsing every document would slow down each point.
+                .filter(document -> document.yaml().contains(RESTORING))
                 .filter(document ->
                         views.apply(document.ref(), document.yaml())
                                 .labels()
