@@ -44,12 +44,14 @@ class StartingNodeTest {
                                 getClass().getClassLoader(),
                                 new Class<?>[] {RequestHandler.class},
                                 (_, method, arguments) ->
-                                        method.getName().equals("admit")
-                                                ? CompletableFuture.completedFuture(
-                                                        judge((Hello) arguments[1]))
-                                                : method.getName().equals("handle")
-                                                        ? pass((Request) arguments[0])
-                                                        : null);
+                                        switch (method.getName()) {
+                                            case "admit" ->
+                                                    CompletableFuture.completedFuture(
+                                                            judge((Hello) arguments[1]));
+                                            case "handle" -> pass((Request) arguments[0]);
+                                            case "opensChannel" -> false;
+                                            default -> null;
+                                        });
         GatedHandler gate = new GatedHandler(door, () -> Readiness.waitingFor("partitions"));
         var context =
                 new NetworkContext(

@@ -8,6 +8,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Json;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.testkit.LocalHadron;
@@ -78,7 +79,7 @@ class WorkflowBackupTest {
                         rig,
                         rig.store,
                         new RestoreOptions(null, List.of("default/orders"), null, null, false));
-        assertThat(report.toString()).contains("\"instances\":2").doesNotContain("has no saved");
+        assertThat(Json.compact(report)).contains("\"instances\":2").doesNotContain("has no saved");
 
         assertThat(rig.admin().describe(PIPELINE).object().yaml()).isEqualTo(saved);
         List<String> approvals = new CopyOnWriteArrayList<>();
