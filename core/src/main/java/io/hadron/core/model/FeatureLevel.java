@@ -51,6 +51,8 @@ import java.util.List;
  *     settings of connectors; ledgers of files; runs of a key</td></tr>
  * <tr><td>16</td><td>stores of format 3, with a journal; resting instances as rows of the state;
  *     dormant partitions in the metadata</td></tr>
+ * <tr><td>17</td><td>streams with dense offsets or with the broker's timestamps, links from Kafka,
+ *     SCRAM verifiers of tokens</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -58,7 +60,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 16;
+    public static final int NEWEST = 17;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -107,6 +109,9 @@ public final class FeatureLevel {
     /** The first level with the journal, resting instances as rows, and dormant partitions. */
     public static final int JOURNAL = 16;
 
+    /** The first level with dense offsets, the broker's timestamps, links from Kafka, and SCRAM. */
+    public static final int FROM_KAFKA = 17;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -126,7 +131,8 @@ public final class FeatureLevel {
                     "tasks outlive their leader, a cancel waits for unknown outcomes, events count once and find their instance in any partition, pipelines take large events, and schedules can be paused",
                     "idempotency keys never repeat, backups and links carry open instances, and the cluster can heal itself",
                     "namespaces can have disk quotas, issuers and roles have more settings, and sources know files by their contents",
-                    "writes go through one journal, waiting instances rest on disk, and idle partitions do not slow a restart");
+                    "writes go through one journal, waiting instances rest on disk, and idle partitions do not slow a restart",
+                    "new topics have offsets from 0 without gaps, links can copy from Kafka, and Kafka clients can sign in with SCRAM");
 
     private FeatureLevel() {}
 
