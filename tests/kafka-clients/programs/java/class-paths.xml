@@ -5,7 +5,7 @@
 
   <!--
     One profile for each class path of the Java programs. This file stands outside of the build, so a framework is
-    fetched only when its test runs. JavaProgram names the profile and sets client.version.
+    fetched only when its test runs. KafkaJars names the profile and sets client.version.
   -->
   <groupId>io.hadron</groupId>
   <artifactId>hadron-kafka-class-paths</artifactId>
@@ -43,6 +43,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>broker</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <version>${client.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>client</id>
       <dependencies>

@@ -2,7 +2,7 @@ package io.hadron.kafkaclients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.fixtures.os.Commands;
+import io.hadron.fixtures.kafka.KafkaJars;
 import io.hadron.launch.Jvm;
 import java.io.File;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import org.apache.kafka.common.utils.internals.AppInfoParser;
 /** The class path of a Java client. Maven fetches its jars at the first use. */
 record JavaProgram(String classPath) {
     private static final Path SOURCES = Client.PROGRAMS.resolve("java");
-    private static final Path POM = SOURCES.resolve("class-paths.xml");
 
     /** Resolves a profile of {@code class-paths.xml}, and compiles the folder of the same name. */
     static JavaProgram of(String profile, String version) throws IOException, InterruptedException {
@@ -28,7 +27,7 @@ record JavaProgram(String classPath) {
         String jars =
                 inBuild
                         ? System.getProperty("java.class.path")
-                        : resolve(profile, version, made.resolve("jars"));
+                        : KafkaJars.classPath(profile, version);
         Path sources = SOURCES.resolve(profile);
         if (Files.isDirectory(sources)) {
             List<String> options =
@@ -46,31 +45,6 @@ record JavaProgram(String classPath) {
         }
         return new JavaProgram(
                 String.join(File.pathSeparator, made.toString(), sources.toString(), jars));
-    }
-
-    private static String resolve(String profile, String version, Path list)
-            throws IOException, InterruptedException {
-        if (!isCurrent(list)) {
-            Files.deleteIfExists(list);
-            Commands.run(
-                    "mvn",
-                    "-q",
-                    "-B",
-                    "-f",
-                    POM.toString(),
-                    "-P" + profile,
-                    "-Dclient.version=" + version,
-                    "-Dmdep.outputFile=" + list,
-                    "dependency:build-classpath");
-        }
-        return Files.readString(list);
-    }
-
-    private static boolean isCurrent(Path list) throws IOException {
-        return list.toFile().lastModified() > POM.toFile().lastModified()
-                && Stream.of(Files.readString(list).split(File.pathSeparator))
-                        .map(Path::of)
-                        .allMatch(Files::exists);
     }
 
     List<String> command(String main, String... arguments) {
