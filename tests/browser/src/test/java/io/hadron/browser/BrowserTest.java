@@ -71,11 +71,15 @@ abstract class BrowserTest {
 
     @AfterEach
     final void closePage() {
+        // A call to the browser delivers the errors so far. Later ones come from this method:
+        // without its routes, a page that still polls asks the node for made-up objects.
+        page.context().cookies();
+        List<String> seen = new ArrayList<>(errors);
         // A route that answers a poll during the close would throw.
         page.context().pages().forEach(Page::unrouteAll);
         page.context().close();
-        errors.removeIf(error -> allowedErrors.stream().anyMatch(error::contains));
-        assertThat(errors).as("errors in the browser").isEmpty();
+        seen.removeIf(error -> allowedErrors.stream().anyMatch(error::contains));
+        assertThat(seen).as("errors in the browser").isEmpty();
         requests.removeIf(url -> origins.stream().anyMatch(url.replace("blob:", "")::startsWith));
         assertThat(requests).as("requests to other origins").isEmpty();
     }
