@@ -166,7 +166,7 @@ public final class CommandCodec {
                             command.getConfirmPurges().getPurgesList().stream()
                                     .map(ValueCodec::decode)
                                     .toList());
-            case COMMAND_NOT_SET ->
+            case RAISE_STARTS, COMMAND_NOT_SET ->
                     throw new UnreadableEntryException("a command of a newer version");
         };
     }
