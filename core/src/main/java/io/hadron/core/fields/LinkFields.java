@@ -5,6 +5,7 @@ import static io.hadron.core.fields.ValueType.text;
 
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.LinkSpec;
+import io.hadron.core.model.LinkSpec.Mechanism;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectRef;
 import java.util.Optional;
@@ -24,13 +25,23 @@ public final class LinkFields {
 
     public static final Field<String> URL =
             SPEC.required("url", text(LinkFields::url), LinkSpec::url)
-                    .doc("Nodes of the source, such as hadron+tls://HOST:PORT,HOST:PORT.");
+                    .doc(
+                            "Nodes of the source, such as hadron+tls://HOST:PORT,HOST:PORT. Kafka has kafka:// or kafka+tls://.");
     public static final Field<String> CREDENTIALS =
             SPEC.optional("credentials", text(LinkFields::folder), LinkSpec::credentials)
-                    .doc("The folder in links.directory with token and ca.pem. Needs TLS.");
+                    .doc(
+                            "The folder in links.directory with ca.pem, and token or username and password.");
     public static final Field<DataSize> RATE =
             SPEC.optional("rate", SIZE, LinkSpec::rate)
                     .doc("The most bytes that each node copies in a second. At least 1KiB.");
+    public static final FieldTable<Mechanism> KAFKA =
+            SPEC.section("kafka", LinkSpec::mechanism).doc("Settings of a link to Kafka.");
+    public static final Field<Mechanism> MECHANISM =
+            KAFKA.optional(
+                            "mechanism",
+                            ValueType.oneOf(Mechanism.values(), Mechanism::text),
+                            mechanism -> mechanism)
+                    .doc("How the link signs in with SASL. By default it does not.");
 
     private LinkFields() {}
 
@@ -42,14 +53,48 @@ public final class LinkFields {
             spec.problem(
                     RATE, "must be at least " + MIN_RATE, "raise it, or remove it for no limit");
         }
-        Optional<LinkSpec> link = url.map(text -> new LinkSpec(text, credentials, rate));
-        if (credentials != null && link.isPresent() && !link.get().usesTls()) {
+        FieldSource kafka = spec.section(KAFKA);
+        Mechanism mechanism = kafka.find(MECHANISM).orElse(null);
+        kafka.finish();
+        Optional<LinkSpec> link = url.map(text -> new LinkSpec(text, credentials, rate, mechanism));
+        if (link.isPresent() && !link.get().isKafka()) {
+            checkHadron(spec, link.get());
+        } else if (link.isPresent() && !kafka.isWrong(MECHANISM)) {
+            checkKafka(spec, link.get());
+        }
+        return link;
+    }
+
+    private static void checkHadron(FieldSource spec, LinkSpec link) {
+        if (spec.has(KAFKA)) {
+            spec.problem(
+                    KAFKA, "needs a link to Kafka", "begin the url with kafka:// or kafka+tls://");
+        } else if (link.credentials() != null && !link.usesTls()) {
             spec.problem(
                     CREDENTIALS,
                     "a token travels only over TLS",
                     "begin the url with hadron+tls://");
         }
-        return link;
+    }
+
+    /** SCRAM never sends the password, so it may do without TLS. */
+    private static void checkKafka(FieldSource spec, LinkSpec link) {
+        if (link.mechanism() != null && !spec.has(CREDENTIALS)) {
+            spec.problem(
+                    KAFKA,
+                    "a mechanism needs credentials",
+                    "name the folder in links.directory that has the files username and password");
+        } else if (link.mechanism() == Mechanism.PLAIN && !link.usesTls()) {
+            spec.problem(
+                    KAFKA,
+                    "a password travels only over TLS",
+                    "begin the url with kafka+tls://, or use SCRAM");
+        } else if (link.mechanism() == null && link.credentials() != null && !link.usesTls()) {
+            spec.problem(
+                    CREDENTIALS,
+                    "has no use without TLS and without a mechanism",
+                    "begin the url with kafka+tls://, or set kafka.mechanism");
+        }
     }
 
     /** The message does not repeat the text, which may hold a secret. */
@@ -58,7 +103,9 @@ public final class LinkFields {
                 || !new LinkSpec(text, null, null)
                         .addresses().stream().allMatch(LinkFields::isAddress)) {
             throw new IllegalArgumentException(
-                    "must look like hadron+tls://HOST:PORT,HOST:PORT, without a user, token or path");
+                    "must look like "
+                            + (text.startsWith("kafka") ? "kafka" : "hadron")
+                            + "+tls://HOST:PORT,HOST:PORT, without a user, token or path");
         }
         return text;
     }

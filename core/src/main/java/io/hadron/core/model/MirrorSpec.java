@@ -1,5 +1,7 @@
 package io.hadron.core.model;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The origin of a mirror's records. A stream is a mirror from its creation until its promotion, and
  * never again.
@@ -12,8 +14,11 @@ public sealed interface MirrorSpec {
      * A stream of a link's source. The partitions and the record size follow that stream.
      *
      * @param kafkaGroups whether the offsets of the source's Kafka groups are copied too
+     * @param topic the source's topic if the link leads to Kafka; {@code stream} is then the
+     *     mirror's own name
      */
-    record Linked(String link, QualifiedName stream, boolean kafkaGroups) implements MirrorSpec {
+    record Linked(String link, QualifiedName stream, boolean kafkaGroups, @Nullable String topic)
+            implements MirrorSpec {
         public Linked {
             link = ObjectName.plain(link).value();
         }
@@ -22,9 +27,29 @@ public sealed interface MirrorSpec {
             this(link, stream, false);
         }
 
+        public Linked(String link, QualifiedName stream, boolean kafkaGroups) {
+            this(link, stream, kafkaGroups, null);
+        }
+
+        public boolean fromKafka() {
+            return topic != null;
+        }
+
+        /** Returns the topic, or the stream as {@code namespace/name}. */
+        public String sourceName() {
+            return topic != null ? topic : stream.toString();
+        }
+
         @Override
         public String source() {
-            return stream + " on the link " + link;
+            return sourceName() + " on the link " + link;
+        }
+
+        /** Part of a {@linkplain Spec#fingerprint fingerprint}. */
+        @Override
+        public String toString() {
+            return "Linked[link=%s, stream=%s, kafkaGroups=%s%s]"
+                    .formatted(link, stream, kafkaGroups, topic == null ? "" : ", topic=" + topic);
         }
     }
 

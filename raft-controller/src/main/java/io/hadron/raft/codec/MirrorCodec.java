@@ -42,6 +42,10 @@ final class MirrorCodec {
         if (rate != null) {
             out.setRateBytes(rate.bytes());
         }
+        LinkSpec.Mechanism mechanism = spec.mechanism();
+        if (mechanism != null) {
+            out.setKafkaMechanism(mechanism.text());
+        }
         return out.build();
     }
 
@@ -49,7 +53,8 @@ final class MirrorCodec {
         return new LinkSpec(
                 spec.getUrl(),
                 spec.hasCredentials() ? spec.getCredentials() : null,
-                spec.hasRateBytes() ? new DataSize(spec.getRateBytes()) : null);
+                spec.hasRateBytes() ? new DataSize(spec.getRateBytes()) : null,
+                spec.hasKafkaMechanism() ? LinkSpec.Mechanism.of(spec.getKafkaMechanism()) : null);
     }
 
     static CrcMirrorSpec encode(MirrorSpec spec) {
@@ -61,6 +66,9 @@ final class MirrorCodec {
                             .setKafkaGroups(source.kafkaGroups());
             case MirrorSpec.Restored(String tag) -> out.setRestore(tag);
         }
+        if (spec instanceof MirrorSpec.Linked source && source.fromKafka()) {
+            out.setTopic(source.sourceName());
+        }
         return out.build();
     }
 
@@ -70,7 +78,8 @@ final class MirrorCodec {
                     new MirrorSpec.Linked(
                             spec.getLink(),
                             QualifiedName.parse(spec.getStream()),
-                            spec.getKafkaGroups());
+                            spec.getKafkaGroups(),
+                            spec.hasTopic() ? spec.getTopic() : null);
             case RESTORE -> new MirrorSpec.Restored(spec.getRestore());
             case ORIGIN_NOT_SET -> throw ValueCodec.unknown("origin", spec);
         };

@@ -34,6 +34,7 @@ record MirrorRelations(PlannedState after) {
             switch (change.spec()) {
                 case null -> checkUnused(change.ref());
                 case StreamSpec stream -> checkSource(change, stream);
+                case LinkSpec link -> checkKind(change, link);
                 case GroupSpec group -> checkGroup(change, group);
                 case PipelineSpec pipeline when pipeline.follows() ->
                         checkFollowed(change, pipeline.input());
@@ -77,14 +78,55 @@ record MirrorRelations(PlannedState after) {
         }
     }
 
+    private void checkKind(PlannedChange change, LinkSpec next) {
+        String name = change.ref().name();
+        var now = after.before().link(name);
+        if (now == null || now.spec().isKafka() == next.isKafka()) {
+            return;
+        }
+        for (StreamInfo stream : after.before().streams()) {
+            if (stream.spec().usesLink(name) && after.exists(Owned.ownerOrSelf(stream.ref()))) {
+                after.refuse(
+                        change.ref(),
+                        "url",
+                        "it cannot change between Kafka and Hadron while "
+                                + stream.ref()
+                                + " needs it",
+                        "create a link with another name");
+                return;
+            }
+        }
+    }
+
+    /** Kafka has no native groups, pipelines, schedules or connectors. */
+    private void checkNotKafka(PlannedChange change, QualifiedName stream) {
+        if (origin(stream) instanceof MirrorSpec.Linked source && source.fromKafka()) {
+            after.refuse(
+                    change.ref(),
+                    "mirror",
+                    stream + " mirrors a topic of Kafka, so there is nothing to follow",
+                    "remove spec.mirror; mirror.kafkaGroups of the stream copies the offsets of Kafka's groups");
+        }
+    }
+
     private void checkSource(PlannedChange change, StreamSpec spec) {
         if (!(spec.mirror() instanceof MirrorSpec.Linked source)) {
             return;
         }
         ObjectRef link = ObjectRef.of(Kind.LINK, source.link());
-        if (after.checkExists(change.ref(), change.references().getFirst())
-                && source.stream().equals(change.ref().qualified())
-                && after.spec(link) instanceof LinkSpec way
+        if (!after.checkExists(change.ref(), change.references().getFirst())
+                || !(after.spec(link) instanceof LinkSpec way)) {
+            return;
+        }
+        if (way.isKafka() != source.fromKafka()) {
+            after.refuse(
+                    change.ref(),
+                    "mirror",
+                    link + (way.isKafka() ? " leads to Kafka" : " does not lead to Kafka"),
+                    "name the source in mirror." + (way.isKafka() ? "topic" : "stream"));
+        } else if (way.isKafka() && spec.dedupe() != null) {
+            after.refuse(change.ref(), "type", "a topic of Kafka has no ids", "remove type");
+        } else if (source.stream().equals(change.ref().qualified())
                 && way.addresses().stream().anyMatch(this::isOwnAddress)) {
             after.refuse(
                     change.ref(),
@@ -114,6 +156,9 @@ record MirrorRelations(PlannedState after) {
                     stream + " is no mirror, so the group has nothing to follow",
                     "remove mirror: true; a promotion has removed it in the cluster");
         }
+        if (spec.mirror()) {
+            checkNotKafka(change, stream);
+        }
         ObjectName letters = spec.deadLetter();
         if (!spec.mirror() && letters != null && origin(group.sibling(letters)) != null) {
             refuseWriting(change, "deadLetter", group.sibling(letters));
@@ -122,6 +167,7 @@ record MirrorRelations(PlannedState after) {
 
     private void checkFollowed(PlannedChange change, ObjectName name) {
         QualifiedName stream = change.ref().qualified().sibling(name);
+        checkNotKafka(change, stream);
         if (after.spec(ObjectRef.stream(stream)) != null
                 && !(origin(stream) instanceof MirrorSpec.Linked)) {
             after.refuse(
@@ -145,6 +191,7 @@ record MirrorRelations(PlannedState after) {
         }
         for (String name : streams) {
             QualifiedName stream = QualifiedName.of(namespace, name);
+            checkNotKafka(change, stream);
             if (!(origin(stream) instanceof MirrorSpec.Linked source
                     && source.link().equals(link))) {
                 after.refuse(

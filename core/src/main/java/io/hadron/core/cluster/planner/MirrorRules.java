@@ -46,12 +46,14 @@ public final class MirrorRules {
 
     /**
      * Only a mirror with a link may keep its records for another source, since its copier proves
-     * continuity.
+     * continuity. A proof of Hadron means nothing to Kafka, and the reverse.
      */
     static boolean replaces(@Nullable MirrorSpec now, @Nullable MirrorSpec next) {
         return next != null
                 && !next.equals(now)
-                && !(now instanceof MirrorSpec.Linked && next instanceof MirrorSpec.Linked);
+                && !(now instanceof MirrorSpec.Linked from
+                        && next instanceof MirrorSpec.Linked to
+                        && from.fromKafka() == to.fromKafka());
     }
 
     /**

@@ -95,10 +95,11 @@ public final class Planner {
     private void planObjects() {
         TreeMap<ObjectRef, Place> seen = new TreeMap<>();
         ObjectPlanner planner = new ObjectPlanner(state, changes.options(), problems);
+        KafkaMirrors mirrors = new KafkaMirrors(state, changes);
         for (DesiredObject object : changes.objects()) {
             Place first = seen.putIfAbsent(object.ref(), object.origin().place());
             if (first == null) {
-                planned.add(planner.plan(object));
+                planned.add(planner.plan(mirrors.completed(object)));
             } else {
                 problems.add(
                         new Problem(
