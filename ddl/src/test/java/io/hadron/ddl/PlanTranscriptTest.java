@@ -54,6 +54,7 @@ class PlanTranscriptTest {
             strings = {
                 "streams",
                 "compaction",
+                "offsets-and-timestamps",
                 "mirrors",
                 "followers",
                 "schedules",

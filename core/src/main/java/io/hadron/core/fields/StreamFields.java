@@ -17,10 +17,12 @@ import io.hadron.core.model.MirrorSpec.Restored;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.Timestamps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,7 @@ public final class StreamFields {
             SIZE.checked(size -> new Retention(null, size));
     private static final ValueType<Duration> DELAY =
             duration(Retention.MIN_TIME, Retention.MAX_TIME, "1s to 100 years");
+    private static final String TOPIC_NAME = "[-A-Za-z0-9_.]{1,249}";
 
     static final FieldTable<StreamSpec> SPEC = new FieldTable<>();
 
@@ -70,7 +73,7 @@ public final class StreamFields {
     public static final Field<Boolean> COMPACT =
             RETENTION
                     .flag("compact", Retention::compact)
-                    .doc("Keeps only the newest record of each key. Cannot be turned off.");
+                    .doc("Keeps only the newest record of each key.");
     public static final Field<Duration> COMPACT_AFTER =
             RETENTION
                     .defaulted(
@@ -102,6 +105,34 @@ public final class StreamFields {
                             StreamSpec.DEFAULT_MAX_RECORD_SIZE)
                     .onlyIf(StreamFields::hasOwnSizes)
                     .doc("The limit for key, value and headers together. At most 100MiB.");
+    public static final Field<OffsetKind> OFFSETS =
+            SPEC.optional(
+                            "offsets",
+                            oneOf(OffsetKind.values(), OffsetKind::text),
+                            StreamSpec::offsets)
+                    .doc(
+                            "Dense offsets start at 0 and have no gaps. Fixed at creation; by default spaced.");
+    public static final Field<Boolean> WAS_COMPACTED =
+            SPEC.flag("wasCompacted", StreamSpec::wasCompacted)
+                    .doc(
+                            "Written by the broker when key compaction is turned off. Cannot be removed.");
+    public static final Field<Boolean> BROKER_TIMESTAMPS =
+            SPEC.choice("timestamps", "broker", "producer", spec -> spec.timestamps().broker())
+                    .doc("With broker, the time of arrival replaces the producer's timestamp.");
+
+    public static final FieldTable<Timestamps> TIMESTAMP_LIMITS =
+            SPEC.section("timestampLimits", StreamSpec::timestamps)
+                    .onlyIf(spec -> spec.timestamps().hasLimits())
+                    .doc("How far a producer's timestamp may lie from the broker's clock.");
+    public static final Field<Duration> MAX_PAST =
+            TIMESTAMP_LIMITS
+                    .optional("past", DURATION, Timestamps::past)
+                    .doc("Older records are refused. By default there is no limit.");
+    public static final Field<Duration> MAX_FUTURE =
+            TIMESTAMP_LIMITS
+                    .optional("future", DURATION, Timestamps::future)
+                    .doc(
+                            "Records further ahead are refused. By default 1d; 36525d means no limit.");
 
     public static final FieldTable<Dedupe> DEDUPE =
             SPEC.section("dedupe", StreamSpec::dedupe).doc("How an OutTable stream remembers ids.");
@@ -131,7 +162,15 @@ public final class StreamFields {
                     .doc("The link to the source cluster.");
     public static final Field<String> MIRROR_STREAM =
             MIRROR.optional("stream", TEXT, ofLinked(source -> source.stream().toString()))
+                    .onlyIf(mirror -> mirror instanceof Linked linked && linked.topic() == null)
                     .doc("NAMESPACE/NAME or NAME at the source. By default the same name.");
+    public static final Field<String> MIRROR_TOPIC =
+            MIRROR.optional(
+                            "topic",
+                            checkedText(StreamFields::topic).matching(TOPIC_NAME),
+                            mirror -> mirror instanceof Linked linked ? linked.topic() : null)
+                    .doc(
+                            "The topic at the source, in place of stream, if the link leads to Kafka.");
     public static final Field<Boolean> MIRROR_KAFKA_GROUPS =
             MIRROR.flag("kafkaGroups", ofLinked(Linked::kafkaGroups))
                     .doc("Also copies the offsets of Kafka's groups.");
@@ -160,7 +199,18 @@ public final class StreamFields {
                         retention(spec.section(RETENTION)),
                         spec.get(MAX_RECORD_SIZE),
                         dedupe,
-                        mirror(spec, self.qualified())));
+                        mirror(spec, self.qualified()),
+                        spec.find(OFFSETS).orElse(null),
+                        timestamps(spec),
+                        spec.get(WAS_COMPACTED)));
+    }
+
+    private static Timestamps timestamps(FieldSource spec) {
+        FieldSource limits = spec.section(TIMESTAMP_LIMITS);
+        Duration past = limits.find(MAX_PAST).orElse(null);
+        Duration future = limits.find(MAX_FUTURE).orElse(null);
+        limits.finish();
+        return new Timestamps(spec.get(BROKER_TIMESTAMPS), past, future);
     }
 
     private static @Nullable Dedupe dedupe(FieldSource spec, StreamType type) {
@@ -230,7 +280,22 @@ public final class StreamFields {
                         .flatMap(text -> fields.valid(MIRROR_STREAM, () -> source(text, own)))
                         .orElse(own);
         boolean kafkaGroups = fields.get(MIRROR_KAFKA_GROUPS);
-        return link.map(name -> new Linked(name, stream, kafkaGroups)).orElse(null);
+        String topic = fields.find(MIRROR_TOPIC).orElse(null);
+        if (topic != null && fields.has(MIRROR_STREAM)) {
+            fields.problem(
+                    MIRROR_TOPIC,
+                    "a mirror has either a topic or a stream",
+                    "keep topic for a link from Kafka, and stream for a link from Hadron");
+        }
+        return link.map(name -> new Linked(name, stream, kafkaGroups, topic)).orElse(null);
+    }
+
+    private static String topic(String text) {
+        if (!text.matches(TOPIC_NAME)) {
+            throw new IllegalArgumentException(
+                    "must be 1 to 249 of the characters a-z, A-Z, 0-9, -, _ and .");
+        }
+        return text;
     }
 
     private static QualifiedName source(String text, QualifiedName own) {

@@ -58,7 +58,7 @@ public sealed interface SchemaObject {
                     spec.mirror() instanceof MirrorSpec.Linked from
                             && next.mirror() instanceof MirrorSpec.Linked to
                             && !(from.link().equals(to.link())
-                                    && from.stream().equals(to.stream()));
+                                    && from.sourceName().equals(to.sourceName()));
             return new StreamInfo(nextMeta, name, next, moves ? copy.withOtherSource() : copy);
         }
 

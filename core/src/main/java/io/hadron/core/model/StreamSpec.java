@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxRecordSize maximum size of a record (key, value and headers), up to 100 MiB
  * @param dedupe null unless the type is OutTable
  * @param mirror null unless the stream is a read-only copy
+ * @param offsets null in a document that leaves the kind as it is, and in a stored spaced stream
+ * @param wasCompacted whether key compaction has been turned off, so that the log may have holes
  */
 public record StreamSpec(
         StreamType type,
@@ -19,7 +21,10 @@ public record StreamSpec(
         Retention retention,
         DataSize maxRecordSize,
         @Nullable Dedupe dedupe,
-        @Nullable MirrorSpec mirror)
+        @Nullable MirrorSpec mirror,
+        @Nullable OffsetKind offsets,
+        Timestamps timestamps,
+        boolean wasCompacted)
         implements Spec {
     public static final int MAX_PARTITIONS = 10_000;
     public static final int MAX_REPLICAS = 7;
@@ -40,7 +45,17 @@ public record StreamSpec(
             Retention retention,
             DataSize maxRecordSize,
             @Nullable Dedupe dedupe) {
-        this(type, partitions, replicas, retention, maxRecordSize, dedupe, null);
+        this(
+                type,
+                partitions,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                null,
+                null,
+                Timestamps.PRODUCER,
+                false);
     }
 
     /** A stream whose type has the default settings. */
@@ -66,19 +81,124 @@ public record StreamSpec(
     }
 
     public StreamSpec withPartitions(int count) {
-        return new StreamSpec(type, count, replicas, retention, maxRecordSize, dedupe, mirror);
+        return new StreamSpec(
+                type,
+                count,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                offsets,
+                timestamps,
+                wasCompacted);
     }
 
     public StreamSpec withReplicas(int count) {
-        return new StreamSpec(type, partitions, count, retention, maxRecordSize, dedupe, mirror);
+        return new StreamSpec(
+                type,
+                partitions,
+                count,
+                retention,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                offsets,
+                timestamps,
+                wasCompacted);
+    }
+
+    public StreamSpec withRetention(Retention kept) {
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                kept,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                offsets,
+                timestamps,
+                wasCompacted);
     }
 
     public StreamSpec withMaxRecordSize(DataSize size) {
-        return new StreamSpec(type, partitions, replicas, retention, size, dedupe, mirror);
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                retention,
+                size,
+                dedupe,
+                mirror,
+                offsets,
+                timestamps,
+                wasCompacted);
     }
 
     public StreamSpec withMirror(@Nullable MirrorSpec origin) {
-        return new StreamSpec(type, partitions, replicas, retention, maxRecordSize, dedupe, origin);
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                origin,
+                offsets,
+                timestamps,
+                wasCompacted);
+    }
+
+    public StreamSpec withOffsets(@Nullable OffsetKind kind) {
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                kind,
+                timestamps,
+                wasCompacted);
+    }
+
+    public StreamSpec withTimestamps(Timestamps rules) {
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                offsets,
+                rules,
+                wasCompacted);
+    }
+
+    public StreamSpec withWasCompacted(boolean was) {
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                offsets,
+                timestamps,
+                was);
+    }
+
+    public boolean isDense() {
+        return offsets == OffsetKind.DENSE;
+    }
+
+    /** Returns true if key compaction is on, or has been. */
+    public boolean isEverCompacted() {
+        return retention.compact() || wasCompacted;
     }
 
     public boolean isMirror() {
@@ -117,6 +237,9 @@ public record StreamSpec(
                         retention,
                         maxRecordSize,
                         dedupe,
-                        mirror == null ? "" : ", mirror=" + mirror);
+                        (mirror == null ? "" : ", mirror=" + mirror)
+                                + (offsets == null ? "" : ", offsets=" + offsets)
+                                + (timestamps.equals(Timestamps.PRODUCER) ? "" : ", " + timestamps)
+                                + (wasCompacted ? ", wasCompacted" : ""));
     }
 }

@@ -9,6 +9,7 @@ import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
@@ -18,6 +19,7 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.Timestamps;
 import io.hadron.core.pipeline.PipelineSpecCodec;
 import io.hadron.proto.wire.CrcCompaction;
 import io.hadron.proto.wire.CrcDedupe;
@@ -79,7 +81,21 @@ final class SpecCodec {
                             .setHorizonMs(dedupe.horizon().toMillis())
                             .setMaxIds(dedupe.maxIds()));
         }
-        return out.build();
+        if (spec.offsets() != null) {
+            out.setDense(spec.isDense());
+        }
+        encode(spec.timestamps(), out);
+        return out.setWasCompacted(spec.wasCompacted()).build();
+    }
+
+    private static void encode(Timestamps rules, CrcStreamSpec.Builder out) {
+        out.setBrokerTimestamps(rules.broker());
+        if (rules.past() != null) {
+            out.setMaxPastMs(rules.past().toMillis());
+        }
+        if (rules.future() != null) {
+            out.setMaxFutureMs(rules.future().toMillis());
+        }
     }
 
     static StreamSpec decode(CrcStreamSpec spec) {
@@ -112,7 +128,13 @@ final class SpecCodec {
                 retention,
                 new DataSize(spec.getMaxRecordBytes()),
                 spec.hasDedupe() ? dedupe(spec.getDedupe()) : null,
-                spec.hasMirror() ? MirrorCodec.decode(spec.getMirror()) : null);
+                spec.hasMirror() ? MirrorCodec.decode(spec.getMirror()) : null,
+                !spec.hasDense() ? null : spec.getDense() ? OffsetKind.DENSE : OffsetKind.SPACED,
+                new Timestamps(
+                        spec.getBrokerTimestamps(),
+                        spec.hasMaxPastMs() ? Duration.ofMillis(spec.getMaxPastMs()) : null,
+                        spec.hasMaxFutureMs() ? Duration.ofMillis(spec.getMaxFutureMs()) : null),
+                spec.getWasCompacted());
     }
 
     static OmittedCounts omitted(CrcStreamSpec spec) {

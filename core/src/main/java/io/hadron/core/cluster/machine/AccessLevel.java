@@ -9,6 +9,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.planner.KafkaLevel;
 import io.hadron.core.cluster.planner.LongNames;
 import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.cluster.planner.Plan;
@@ -48,6 +49,7 @@ public final class AccessLevel {
                         && view.featureLevel() < FeatureLevel.JOURNAL)
                 || isEarlyQuotaOrKeySet(view, command)
                 || isEarlyWorkSetting(view, command)
+                || isEarlyKafkaField(view, command)
                 || (command instanceof MetadataCommand.ApplyChangeSet named
                         && !LongNames.problems(view, named.changes()).isEmpty())) {
             return true;
@@ -148,6 +150,13 @@ public final class AccessLevel {
                                                 && namespace.maxDisk() != null)
                                         || (object.spec() instanceof IssuerSpec issuer
                                                 && IssuerSpec.isKeySet(issuer.keys())));
+    }
+
+    private static boolean isEarlyKafkaField(MetadataView view, MetadataCommand command) {
+        return view.featureLevel() < FeatureLevel.FROM_KAFKA
+                && command instanceof MetadataCommand.ApplyChangeSet apply
+                && apply.changes().objects().stream()
+                        .anyMatch(object -> KafkaLevel.field(object).isPresent());
     }
 
     private static boolean isEarlyHealing(MetadataView view, MetadataCommand command) {

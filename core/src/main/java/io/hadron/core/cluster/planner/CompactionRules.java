@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.Retention;
@@ -17,17 +18,10 @@ final class CompactionRules {
     /**
      * @param now null for a new stream
      */
-    static List<Problem> problems(DesiredObject wish, @Nullable StreamSpec now, StreamSpec next) {
+    static List<Problem> problems(
+            DesiredObject wish, @Nullable StreamSpec now, StreamSpec next, int level) {
         List<Problem> problems = new ArrayList<>();
         boolean compact = next.retention().compact();
-        if (compact && next.retention().size() != null) {
-            problems.add(
-                    refusal(
-                            wish,
-                            "spec.retention.size",
-                            "a compacted stream cannot have retention.size",
-                            "remove size; retention.time can limit a compacted stream"));
-        }
         if (compact && next.type() == StreamType.OUT_TABLE) {
             problems.add(
                     refusal(
@@ -36,29 +30,62 @@ final class CompactionRules {
                             "an OutTable stream cannot be compacted",
                             "remove compact, or use type: Standard"));
         }
-        if (now == null) {
+        if (level >= FeatureLevel.FROM_KAFKA) {
             return problems;
         }
-        if (now.retention().compact() && !compact) {
+        if (compact && next.retention().size() != null) {
             problems.add(
-                    refusal(
+                    early(
                             wish,
-                            "spec.retention.compact",
-                            "key compaction cannot be turned off",
-                            "keep compact: true, or make a new stream"));
+                            "spec.retention.size",
+                            "a compacted stream cannot have retention.size"));
         }
-        if (compact && next.partitions() > now.partitions()) {
+        if (now != null && ends(now, next)) {
             problems.add(
-                    refusal(
+                    early(wish, "spec.retention.compact", "key compaction cannot be turned off"));
+        }
+        if (now != null && movesKeys(now, next)) {
+            problems.add(
+                    early(
                             wish,
                             "spec.partitions",
-                            "a compacted stream cannot get more partitions: keys would move, and their old records would stay",
-                            "keep partitions: " + now.partitions() + ", or make a new stream"));
+                            "a compacted stream cannot get more partitions"));
         }
         return problems;
     }
 
-    static List<String> losses(Retention now, Retention next) {
+    /** Notes that the log may have holes, when key compaction is or has been turned off. */
+    static StreamSpec remembered(@Nullable StreamSpec now, StreamSpec next) {
+        return now != null && (now.wasCompacted() || ends(now, next))
+                ? next.withWasCompacted(true)
+                : next;
+    }
+
+    static List<String> losses(StreamSpec now, StreamSpec next, int level) {
+        List<String> losses = new ArrayList<>(losses(now.retention(), next.retention()));
+        if (level < FeatureLevel.FROM_KAFKA) {
+            return losses;
+        }
+        if (ends(now, next)) {
+            losses.add(
+                    "key compaction ends: replaced records and deleted keys are no longer removed");
+        }
+        if (movesKeys(now, next)) {
+            losses.add(
+                    "keys move to other partitions, where new records and tombstones do not replace their old records");
+        }
+        return losses;
+    }
+
+    private static boolean ends(StreamSpec now, StreamSpec next) {
+        return now.retention().compact() && !next.retention().compact();
+    }
+
+    private static boolean movesKeys(StreamSpec now, StreamSpec next) {
+        return next.retention().compact() && next.partitions() > now.partitions();
+    }
+
+    private static List<String> losses(Retention now, Retention next) {
         if (!next.compact()) {
             return List.of();
         }
@@ -73,6 +100,14 @@ final class CompactionRules {
             losses.add("tombstones are removed sooner, so slow readers may miss deletions");
         }
         return losses;
+    }
+
+    private static Problem early(DesiredObject wish, String field, String message) {
+        return refusal(
+                wish,
+                field,
+                message + " below feature level " + FeatureLevel.FROM_KAFKA,
+                "raise the level with: hadron cluster upgrade");
     }
 
     private static Problem refusal(

@@ -2,6 +2,7 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
@@ -190,7 +191,10 @@ public final class Consequences {
         if (compacts) {
             warn(
                     stream,
-                    "records with a delay or without a key are refused, and key compaction cannot be turned off again");
+                    "records with a delay or without a key are refused"
+                            + (state.featureLevel() < FeatureLevel.FROM_KAFKA
+                                    ? ", and key compaction cannot be turned off again"
+                                    : ""));
         }
         for (GroupInfo group : state.groupsOf(stream.id())) {
             if (grows) {

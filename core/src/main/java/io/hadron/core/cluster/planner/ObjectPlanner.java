@@ -74,6 +74,8 @@ final class ObjectPlanner {
         } else if (MirrorRules.followsWorkflow(wish)) {
             requireLevel(wish, "spec.mirror", "mirror: true", FeatureLevel.SURVIVAL);
         }
+        KafkaLevel.field(wish)
+                .ifPresent(field -> requireLevel(wish, field, field, FeatureLevel.FROM_KAFKA));
         MirrorRules.removal(wish, now).ifPresent(problems::add);
         Target target =
                 switch (wish.spec()) {
@@ -236,8 +238,12 @@ final class ObjectPlanner {
         if (spec.retention().compact()) {
             requireLevel(wish, "spec.retention.compact", "key compaction", FeatureLevel.COMPACTION);
         }
-        problems.addAll(CompactionRules.problems(wish, now == null ? null : now.spec(), spec));
-        checkNodes(wish, now == null ? null : now.spec(), spec, nodes);
+        StreamSpec before = now == null ? null : now.spec();
+        spec =
+                CompactionRules.remembered(
+                        before, OffsetRules.settled(wish, before, spec, problems));
+        problems.addAll(CompactionRules.problems(wish, before, spec, state.featureLevel()));
+        checkNodes(wish, before, spec, nodes);
         if (now != null) {
             checkStreamChange(wish, now.spec(), spec);
         }
@@ -360,13 +366,13 @@ final class ObjectPlanner {
         problems.addAll(StageRules.problems(wish, spec));
     }
 
-    private static List<String> lossOfChange(SchemaObject now, Target target) {
+    private List<String> lossOfChange(SchemaObject now, Target target) {
         List<String> losses = new ArrayList<>();
         if (now instanceof StreamInfo stream && target instanceof Target(_, StreamSpec next)) {
             if (stream.spec().retention().losesDataWhenChangedTo(next.retention())) {
                 losses.add("records beyond the shorter retention are lost");
             }
-            losses.addAll(CompactionRules.losses(stream.spec().retention(), next.retention()));
+            losses.addAll(CompactionRules.losses(stream.spec(), next, state.featureLevel()));
             Dedupe before = stream.spec().dedupe();
             Dedupe after = next.dedupe();
             if (before != null

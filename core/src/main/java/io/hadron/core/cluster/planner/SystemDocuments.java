@@ -10,6 +10,7 @@ import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.Timestamps;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,14 @@ public final class SystemDocuments {
             }
             if (wish.partitions() != 1) {
                 return fixed(document, "spec.partitions");
+            }
+            if (wish.isDense()) {
+                return fixed(document, "spec.offsets");
+            }
+            if (!wish.timestamps().equals(Timestamps.PRODUCER)) {
+                return fixed(
+                        document,
+                        wish.timestamps().broker() ? "spec.timestamps" : "spec.timestampLimits");
             }
             return wish.maxRecordSize().equals(StreamSpec.DEFAULT_MAX_RECORD_SIZE)
                     ? null

@@ -120,14 +120,9 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
         refuseUnsupported(configs);
         long mostBytes = Math.max(largestRecord, spec.maxRecordSize().bytes());
         StreamSpec next =
-                new StreamSpec(
-                        spec.type(),
-                        spec.partitions(),
-                        spec.replicas(),
-                        retention(configs),
-                        new DataSize(Math.clamp(number(configs, RECORD), 1, mostBytes)),
-                        spec.dedupe(),
-                        spec.mirror());
+                spec.withRetention(retention(configs))
+                        .withMaxRecordSize(
+                                new DataSize(Math.clamp(number(configs, RECORD), 1, mostBytes)));
         Map<String, String> shown = new TopicConfigs(next, Labels.NONE).explicit();
         SortedMap<String, String> marks = new TreeMap<>(labels.values());
         marks.entrySet().removeIf(label -> isConfig(label.getKey(), label.getValue()));
