@@ -4,6 +4,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.AccessText;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.PasswordHash;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.SessionOwner;
 import io.hadron.core.model.TokenHash;
@@ -27,8 +28,19 @@ public sealed interface AccessCommand extends MetadataCommand {
             List<String> roles,
             String createdBy,
             long expiresMs,
-            long timeMs)
+            long timeMs,
+            ScramVerifier verifier)
             implements AccessCommand {
+        public CreateToken(
+                String name,
+                TokenHash hash,
+                List<String> roles,
+                String createdBy,
+                long expiresMs,
+                long timeMs) {
+            this(name, hash, roles, createdBy, expiresMs, timeMs, ScramVerifier.NONE);
+        }
+
         public CreateToken {
             name = AccessText.name(name);
             roles = AccessText.roles(roles);
@@ -40,8 +52,12 @@ public sealed interface AccessCommand extends MetadataCommand {
      * Ends a lockout: creates the token {@code admin} in place of the present one, beyond any
      * limit.
      */
-    record ReplaceAdminToken(TokenHash hash, String createdBy, long timeMs)
+    record ReplaceAdminToken(TokenHash hash, String createdBy, long timeMs, ScramVerifier verifier)
             implements AccessCommand {
+        public ReplaceAdminToken(TokenHash hash, String createdBy, long timeMs) {
+            this(hash, createdBy, timeMs, ScramVerifier.NONE);
+        }
+
         public ReplaceAdminToken {
             createdBy = AccessText.caller(createdBy);
         }

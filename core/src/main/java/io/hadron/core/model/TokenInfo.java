@@ -19,7 +19,8 @@ public record TokenInfo(
         String createdBy,
         long createdMs,
         long expiresMs,
-        long lastUsedMs) {
+        long lastUsedMs,
+        ScramVerifier verifier) {
     /** The maker of a token that was created without a credential. */
     public static final String ANONYMOUS = "anonymous";
 
@@ -53,6 +54,7 @@ public record TokenInfo(
     }
 
     public TokenInfo usedAt(long timeMs) {
-        return new TokenInfo(id, name, hash, roles, createdBy, createdMs, expiresMs, timeMs);
+        return new TokenInfo(
+                id, name, hash, roles, createdBy, createdMs, expiresMs, timeMs, verifier);
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.raft.codec;
 
+import com.google.protobuf.ByteString;
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.AccessCommand.CreateToken;
 import io.hadron.core.cluster.AccessCommand.CreateUser;
@@ -16,6 +17,7 @@ import io.hadron.core.cluster.AccessCommand.UndoRequired;
 import io.hadron.core.cluster.state.AccessEntry.ModeEntry;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.PasswordHash;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.SessionInfo;
 import io.hadron.core.model.TokenHash;
@@ -37,13 +39,21 @@ final class AccessCommandCodec {
         switch (command) {
             case CreateToken create ->
                     out.setCreateToken(
-                            token(create.hash(), create.createdBy(), create.timeMs())
+                            token(
+                                            create.hash(),
+                                            create.verifier(),
+                                            create.createdBy(),
+                                            create.timeMs())
                                     .setName(create.name())
                                     .addAllRoles(create.roles())
                                     .setExpiresMs(create.expiresMs()));
             case ReplaceAdminToken admin ->
                     out.setReplaceAdminToken(
-                            token(admin.hash(), admin.createdBy(), admin.timeMs()));
+                            token(
+                                    admin.hash(),
+                                    admin.verifier(),
+                                    admin.createdBy(),
+                                    admin.timeMs()));
             case RevokeToken(String request, String name, long id, long timeMs) ->
                     out.setRevokeToken(removal(request, name, id, timeMs));
             case NoteTokenUse use ->
@@ -99,11 +109,13 @@ final class AccessCommandCodec {
                         token.roles(),
                         token.createdBy(),
                         token.expiresMs(),
-                        token.createdMs());
+                        token.createdMs(),
+                        token.verifier());
             }
             case REPLACE_ADMIN_TOKEN -> {
                 TokenInfo token = AccessEntryCodec.decode(command.getReplaceAdminToken());
-                yield new ReplaceAdminToken(token.hash(), token.createdBy(), token.createdMs());
+                yield new ReplaceAdminToken(
+                        token.hash(), token.createdBy(), token.createdMs(), token.verifier());
             }
             case REVOKE_TOKEN -> {
                 CrcRemoval in = command.getRevokeToken();
@@ -156,9 +168,11 @@ final class AccessCommandCodec {
         };
     }
 
-    private static CrcToken.Builder token(TokenHash hash, String createdBy, long timeMs) {
+    private static CrcToken.Builder token(
+            TokenHash hash, ScramVerifier verifier, String createdBy, long timeMs) {
         return CrcToken.newBuilder()
                 .setHash(AccessEntryCodec.encode(hash))
+                .setScramVerifier(ByteString.copyFrom(verifier.bytes()))
                 .setCreatedBy(createdBy)
                 .setCreatedMs(timeMs);
     }

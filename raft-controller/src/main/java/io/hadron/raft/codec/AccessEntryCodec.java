@@ -12,6 +12,7 @@ import io.hadron.core.cluster.state.AccessEntry.UserEntry;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.PasswordHash;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.SessionInfo;
 import io.hadron.core.model.SessionOwner;
@@ -108,6 +109,7 @@ final class AccessEntryCodec {
                 .setCreatedMs(token.createdMs())
                 .setExpiresMs(token.expiresMs())
                 .setLastUsedMs(token.lastUsedMs())
+                .setScramVerifier(ByteString.copyFrom(token.verifier().bytes()))
                 .build();
     }
 
@@ -120,7 +122,8 @@ final class AccessEntryCodec {
                 token.getCreatedBy(),
                 token.getCreatedMs(),
                 token.getExpiresMs(),
-                token.getLastUsedMs());
+                token.getLastUsedMs(),
+                ScramVerifier.of(token.getScramVerifier().toByteArray()));
     }
 
     static CrcSession encode(SessionInfo session) {

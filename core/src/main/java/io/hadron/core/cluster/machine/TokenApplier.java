@@ -60,7 +60,8 @@ final class TokenApplier {
                         List.of(BuiltInRoles.ADMIN),
                         command.createdBy(),
                         0,
-                        command.timeMs());
+                        command.timeMs(),
+                        command.verifier());
         return edits.checkUnused(command.hash()).orElseGet(() -> create(admin, old));
     }
 
@@ -124,6 +125,7 @@ final class TokenApplier {
                 command.createdBy(),
                 command.timeMs(),
                 command.expiresMs(),
-                0);
+                0,
+                command.verifier());
     }
 }

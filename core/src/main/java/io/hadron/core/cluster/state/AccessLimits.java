@@ -6,6 +6,7 @@ import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.PasswordHash;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SessionInfo;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.core.model.UserInfo;
@@ -61,7 +62,11 @@ public final class AccessLimits {
     }
 
     public static long bytes(TokenInfo token) {
-        return ENTRY_BYTES + bytes(token.name()) + bytes(token.createdBy()) + bytes(token.roles());
+        return ENTRY_BYTES
+                + bytes(token.name())
+                + bytes(token.createdBy())
+                + bytes(token.roles())
+                + (token.verifier().isPresent() ? TEXT_BYTES + ScramVerifier.BYTES : 0);
     }
 
     /** Counts the longest hash, so that a new password always fits. */

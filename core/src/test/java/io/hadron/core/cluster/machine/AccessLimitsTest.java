@@ -33,6 +33,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PasswordHash;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SessionInfo;
 import io.hadron.core.model.SessionOwner;
 import io.hadron.core.model.TokenInfo;
@@ -68,7 +69,8 @@ class AccessLimitsTest {
                                         "user:person-" + i % 10,
                                         0,
                                         NOW + 1,
-                                        0)));
+                                        0,
+                                        ScramVerifier.NONE)));
         assertThat(usedHeap() - before).isLessThan(70_000_000);
         assertThat(cluster.access().credentialBytes()).isLessThan(50_000_000);
         cluster.run(token("last", 1, 0));
