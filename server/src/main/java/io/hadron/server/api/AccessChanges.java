@@ -39,7 +39,11 @@ public record AccessChanges(
     private static final long PATIENCE_SECONDS = 4;
 
     public AccessView fresh() throws RequestFailure, InterruptedException {
-        return new FreshMetadata(node.controller()).fresh().access();
+        return freshMetadata().access();
+    }
+
+    public MetadataView freshMetadata() throws RequestFailure, InterruptedException {
+        return new FreshMetadata(node.controller()).fresh();
     }
 
     /** Commits a command, and returns a view that contains it. */

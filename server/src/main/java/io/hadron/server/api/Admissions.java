@@ -14,6 +14,7 @@ import io.hadron.server.auth.Confirmations;
 import io.hadron.server.auth.Credentials;
 import io.hadron.server.auth.NextSweep;
 import io.hadron.server.auth.Proof;
+import io.hadron.server.auth.ScramClaim;
 import io.hadron.server.oidc.SignedTokens;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Admits the callers of all protocols as the security mode says, and ends their access when their
@@ -111,7 +113,16 @@ public final class Admissions {
     private CompletableFuture<Authentication> identify(
             Caller stranger, String method, Credentials credentials) {
         // A login with a wrong password must fail in every mode.
-        return judge(stranger, method, credentials, isRequired() || credentials.isPassword());
+        return judge(
+                stranger,
+                method,
+                credentials,
+                isRequired() || credentials.isPassword() || credentials.scram() != null);
+    }
+
+    /** Returns the node's signature for a login by SCRAM, or null unless the claim holds now. */
+    public byte @Nullable [] sign(ScramClaim claim) {
+        return claim.signature(parts.access.get());
     }
 
     /** The one door: the credentials of every entrance pass here. */

@@ -9,8 +9,11 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.TokenHash;
+import io.hadron.core.model.TokenInfo;
 import io.hadron.proto.AccessTokens;
+import io.hadron.proto.Scram;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditSink;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,13 +36,19 @@ public final class AdminTokenWatch {
 
     private final AdminTokenFiles files;
     private final CommandSender sender;
+    private final Supplier<MetadataView> metadata;
     private final AuditSink audit;
     private String lastProblem = "";
     private @Nullable TokenHash lastRegistered;
 
-    public AdminTokenWatch(AdminTokenFiles files, CommandSender sender, AuditSink audit) {
+    public AdminTokenWatch(
+            AdminTokenFiles files,
+            CommandSender sender,
+            Supplier<MetadataView> metadata,
+            AuditSink audit) {
         this.files = files;
         this.sender = sender;
+        this.metadata = metadata;
         this.audit = audit;
     }
 
@@ -88,7 +98,7 @@ public final class AdminTokenWatch {
             String token = AdminTokenFiles.read(files.offered());
             if (token == null) {
                 report("it holds no token in plain ASCII. Run hadron server admin-token");
-            } else if (register(TokenHash.of(AccessTokens.hash(token)))) {
+            } else if (register(token)) {
                 files.accept(token);
                 LOG.warn(
                         "the token admin has all rights, and is in {}. Move it to a safe place",
@@ -99,13 +109,19 @@ public final class AdminTokenWatch {
         }
     }
 
-    private boolean register(TokenHash hash) throws IOException {
+    private boolean register(String token) throws IOException {
+        TokenHash hash = TokenHash.of(AccessTokens.hash(token));
         if (hash.equals(lastRegistered)) {
             return true; // only the renaming has failed
         }
+        var verifier = ScramVerifier.of(Scram.verifier(TokenInfo.ADMIN, token));
+        StoredSecret secret = StoredSecret.of(metadata.get(), hash, verifier);
         var command =
                 new AccessCommand.ReplaceAdminToken(
-                        hash, Identity.NODE.id(), System.currentTimeMillis());
+                        secret.hash(),
+                        Identity.NODE.id(),
+                        System.currentTimeMillis(),
+                        secret.verifier());
         if (!(sender.submit(command).toCompletableFuture().join()
                 instanceof SubmitResult.Done(MetadataOutcome outcome))) {
             report("the cluster controller does not answer. The node keeps trying");

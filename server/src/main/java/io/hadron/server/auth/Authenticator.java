@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks credentials against the metadata, whatever the security mode. A known token costs one hash
- * and one lookup on the calling thread. All other work runs elsewhere, so event loops may call it.
- * Thread-safe.
+ * Checks credentials against the metadata, whatever the security mode. A known token costs a few
+ * hashes and lookups on the calling thread. All other work runs elsewhere, so event loops may call
+ * it. Thread-safe.
  */
 public final class Authenticator {
     public static final int MIN_PASSWORD = 12;
@@ -97,6 +97,13 @@ public final class Authenticator {
     }
 
     private CompletableFuture<Authentication> byKind(Credentials credentials, String host) {
+        ScramClaim claim = credentials.scram();
+        if (claim != null) {
+            Authentication known = scram(claim);
+            return known instanceof Accepted
+                    ? completedFuture(known)
+                    : shares.run(host, () -> onceConfirmed(() -> completedFuture(scram(claim))));
+        }
         if (credentials.secret().size() > AccessTokens.MAX_BYTES) {
             return completedFuture(new Refused(Refusals.TOO_LONG));
         }
@@ -116,11 +123,28 @@ public final class Authenticator {
                 : completedFuture(UNKNOWN);
     }
 
-    private CompletableFuture<Authentication> drawnToken(TokenHash hash, String host) {
+    private Authentication scram(ScramClaim claim) {
+        AccessView view = access.get();
+        TokenInfo token = claim.tokenIn(view);
+        if (token != null) {
+            return lookUp(token.hash());
+        }
+        // An unknown name stays out of the audit trail, because it may be a secret.
+        TokenInfo named = view.token(claim.name());
+        return new Refused(Refusals.WRONG_SCRAM, named == null ? "" : named.ref().toString());
+    }
+
+    private CompletableFuture<Authentication> drawnToken(TokenHash plain, String host) {
+        TokenHash hash = StoredSecret.find(access.get(), plain);
         Authentication known = lookUp(hash);
         return !known.equals(UNKNOWN) || access.get().wasRevoked(hash)
                 ? completedFuture(known)
-                : shares.run(host, () -> onceConfirmed(() -> completedFuture(lookUp(hash))));
+                : shares.run(
+                        host,
+                        () ->
+                                onceConfirmed(() ->
+                                        completedFuture(
+                                                lookUp(StoredSecret.find(access.get(), plain)))));
     }
 
     /** Looks again before a refusal: the token or its issuer may have been made a moment ago. */

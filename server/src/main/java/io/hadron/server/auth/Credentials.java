@@ -1,6 +1,7 @@
 package io.hadron.server.auth;
 
 import com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The proof that a caller offers, in any protocol.
@@ -9,8 +10,18 @@ import com.google.protobuf.ByteString;
  * @param secret a token or a password in UTF-8; empty if the caller sent none
  * @param nodeKey true if the connection has proved the node key
  * @param actsAs the name that the caller asks for; empty = the one that its secret proves
+ * @param scram takes the place of the secret in a login by SCRAM
  */
-public record Credentials(String user, ByteString secret, boolean nodeKey, String actsAs) {
+public record Credentials(
+        String user,
+        ByteString secret,
+        boolean nodeKey,
+        String actsAs,
+        @Nullable ScramClaim scram) {
+    public Credentials(String user, ByteString secret, boolean nodeKey, String actsAs) {
+        this(user, secret, nodeKey, actsAs, null);
+    }
+
     public Credentials(String user, ByteString secret, boolean nodeKey) {
         this(user, secret, nodeKey, "");
     }
@@ -21,6 +32,10 @@ public record Credentials(String user, ByteString secret, boolean nodeKey, Strin
 
     public static Credentials password(String user, String password) {
         return new Credentials(user, ByteString.copyFromUtf8(password), false);
+    }
+
+    public static Credentials scram(ScramClaim claim, String actsAs) {
+        return new Credentials("", ByteString.EMPTY, false, actsAs, claim);
     }
 
     public boolean isPassword() {

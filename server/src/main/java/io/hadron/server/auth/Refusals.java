@@ -31,6 +31,10 @@ public final class Refusals {
             unauthorized("the session has ended", "Start a new one with hadron login.");
     static final Failure ISSUER_DELETED =
             unauthorized("the cluster no longer trusts the issuer of the token", GET_TOKEN);
+    static final Failure WRONG_SCRAM =
+            unauthorized(
+                    "the user or the password is wrong",
+                    "SCRAM takes the name of a token as the user, and the token as the password. A token from before feature level 17 needs PLAIN; hadron token create makes a new one.");
     static final Failure WRONG_PASSWORD =
             unauthorized(
                     "the user or the password is wrong",

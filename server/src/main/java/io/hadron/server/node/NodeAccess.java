@@ -96,7 +96,11 @@ final class NodeAccess implements PageGuard, AutoCloseable {
     void watchAdminToken(NodeId self, ControllerLink controller) throws NodeStartException {
         AdminTokenFiles files = new AdminTokenFiles(config.node().data());
         AdminTokenWatch watch =
-                new AdminTokenWatch(files, controller, Objects.requireNonNull(api).audit());
+                new AdminTokenWatch(
+                        files,
+                        controller,
+                        controller::metadata,
+                        Objects.requireNonNull(api).audit());
         try {
             if (required) {
                 watch.offerFirst(controller.metadata(), self);

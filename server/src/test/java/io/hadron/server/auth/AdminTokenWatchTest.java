@@ -33,11 +33,12 @@ class AdminTokenWatchTest {
     }
 
     private AdminTokenWatch startedNode() {
-        return new AdminTokenWatch(files, cluster, audit::add);
+        return new AdminTokenWatch(files, cluster, () -> cluster.committed, audit::add);
     }
 
     private @Nullable TokenInfo find(String token) {
-        return cluster.committed.access().token(FakeCluster.hash(token));
+        var access = cluster.committed.access();
+        return access.token(StoredSecret.find(access, FakeCluster.hash(token)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.hadron.core.cluster.AccessCommand.SweepExpired;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.state.AccessEntry.TokenEntry;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.TokenHash;
 import io.hadron.core.model.TokenInfo;
 import java.util.ArrayList;
@@ -31,7 +32,15 @@ class ExpirySweeperTest {
     private void tick(boolean leading, long nowMs) {
         var token =
                 new TokenInfo(
-                        2, "ci", new TokenHash(1, 2, 3, 4), List.of("viewer"), "node", 0, DAY, 0);
+                        2,
+                        "ci",
+                        new TokenHash(1, 2, 3, 4),
+                        List.of("viewer"),
+                        "node",
+                        0,
+                        DAY,
+                        0,
+                        ScramVerifier.NONE);
         MetadataState state = MetadataState.load(List.of(new TokenEntry(token)), 1);
         new ExpirySweeper(
                         () -> leading,

@@ -15,6 +15,7 @@ import io.hadron.client.admin.UserAccount;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.Scram;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.CallerInfo;
 import io.hadron.proto.wire.LoginRequest;
@@ -70,6 +71,7 @@ final class AccessCalls implements AccessAdmin {
                         .setName(name)
                         .addAllRoles(roles)
                         .setHash(hash(secret))
+                        .setScramVerifier(ByteString.copyFrom(Scram.verifier(name, secret)))
                         .setLifetimeMs(lifetimeMs)
                         .build();
         try {

@@ -3,7 +3,9 @@ package io.hadron.server.api.backup;
 import com.google.protobuf.ByteString;
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.AccessView;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.PasswordHash;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.TokenHash;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.core.model.UserInfo;
@@ -20,7 +22,7 @@ import java.util.stream.StreamSupport;
 
 /** Gives users and tokens to a backup, and takes them from a restore. On virtual threads. */
 record AccessCopies(AuthParts parts, AccessChanges changes) {
-    private static final int PAGE_ENTRIES = 200;
+    private static final int PAGE_ENTRIES = 150;
 
     AccessExportResponse export(AccessExportRequest request)
             throws RequestFailure, InterruptedException {
@@ -54,6 +56,7 @@ record AccessCopies(AuthParts parts, AccessChanges changes) {
                 .setCreatedBy(token.createdBy())
                 .setExpiresAtMs(token.expiresMs())
                 .setTokenHash(ByteString.copyFrom(token.hash().bytes()))
+                .setScramVerifier(ByteString.copyFrom(token.verifier().bytes()))
                 .build();
     }
 
@@ -118,6 +121,12 @@ record AccessCopies(AuthParts parts, AccessChanges changes) {
         if (access.token(hash) != null) {
             return "another token has its secret";
         }
+        ScramVerifier verifier =
+                AccessChanges.valid(() -> ScramVerifier.of(saved.getScramVerifier().toByteArray()));
+        if (verifier.isPresent()
+                && changes.freshMetadata().featureLevel() < FeatureLevel.FROM_KAFKA) {
+            return "it needs feature level " + FeatureLevel.FROM_KAFKA;
+        }
         changes.grant(() ->
                 new AccessCommand.CreateToken(
                         saved.getName(),
@@ -125,7 +134,8 @@ record AccessCopies(AuthParts parts, AccessChanges changes) {
                         saved.getRolesList(),
                         saved.getCreatedBy(),
                         saved.getExpiresAtMs(),
-                        nowMs));
+                        nowMs,
+                        verifier));
         return "";
     }
 }

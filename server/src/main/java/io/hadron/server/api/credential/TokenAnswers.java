@@ -2,6 +2,7 @@ package io.hadron.server.api.credential;
 
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.AccessView;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.TokenHash;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.proto.wire.Revoked;
@@ -14,6 +15,7 @@ import io.hadron.server.api.AccessChanges;
 import io.hadron.server.api.AuthParts;
 import io.hadron.server.api.Call;
 import io.hadron.server.api.RequestFailure;
+import io.hadron.server.auth.StoredSecret;
 import java.time.Duration;
 
 /** Creates, lists and revokes tokens. On virtual threads. */
@@ -33,17 +35,22 @@ record TokenAnswers(AuthParts parts, AccessChanges changes) {
                     "Leave it out for a token that never expires.");
         }
         TokenHash hash = AccessChanges.valid(() -> TokenHash.of(request.getHash().toByteArray()));
+        ScramVerifier verifier =
+                AccessChanges.valid(
+                        () -> ScramVerifier.of(request.getScramVerifier().toByteArray()));
+        StoredSecret secret = StoredSecret.of(changes.freshMetadata(), hash, verifier);
         long now = parts.clocks.wall().millis();
         AccessView access =
                 changes.grant(() ->
                         new AccessCommand.CreateToken(
                                 request.getName(),
-                                hash,
+                                secret.hash(),
                                 request.getRolesList(),
                                 call.caller().identity().id(),
                                 lifetimeMs == 0 ? 0 : now + lifetimeMs,
-                                now));
-        TokenInfo token = access.token(hash);
+                                now,
+                                secret.verifier()));
+        TokenInfo token = access.token(secret.hash());
         if (token == null) {
             throw AccessChanges.gone("the token");
         }
