@@ -7,6 +7,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.Scram;
 import io.hadron.proto.wire.AuthenticateRequest;
 import io.hadron.proto.wire.CallerInfo;
 import io.hadron.proto.wire.Failure;
@@ -18,6 +19,7 @@ import io.hadron.server.api.credential.AccessOperations;
 import io.hadron.server.auth.Authentication;
 import io.hadron.server.auth.Credentials;
 import io.hadron.server.auth.Refusals;
+import io.hadron.server.auth.ScramClaim;
 import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.network.ClientSocket;
 import io.hadron.server.network.Text;
@@ -64,6 +66,7 @@ public final class Login {
     private final Link link;
     private Stage stage = Stage.NEW;
     private @Nullable Mechanism mechanism;
+    private @Nullable ScramExchange scram;
     private boolean bare;
     private String rejection = "";
     private volatile String name = "";
@@ -118,7 +121,7 @@ public final class Login {
                     failure ->
                             link.closeAfterAnswers(
                                     isFinal(failure)
-                                            ? "this cluster requires a token: use SASL with PLAIN or OAUTHBEARER"
+                                            ? "this cluster requires a token: use SASL with PLAIN, SCRAM or OAUTHBEARER"
                                             : failure.getMessage()));
         } else if (stage == Stage.AWAITS_TOKEN) {
             link.closeAfterAnswers("the client sent another request in place of SaslAuthenticate");
@@ -133,13 +136,14 @@ public final class Login {
         boolean renews =
                 stage == Stage.COMPLETE
                         && mechanism != null
-                        && mechanism.name().equals(asked)
+                        && scram == null
+                        && mechanism.saslName().equals(asked)
                         && exchange.version() > 0;
         var answer = new SaslHandshakeResponseData().setMechanisms(Mechanism.NAMES);
         if (stage != Stage.NEW && !renews) {
             outOfTurn(exchange);
         } else if (Mechanism.NAMES.contains(asked)) {
-            mechanism = Mechanism.valueOf(asked);
+            mechanism = Mechanism.named(asked);
             bare = exchange.version() == 0;
             stage = bare ? Stage.AWAITS_BARE_TOKEN : Stage.AWAITS_TOKEN;
             exchange.answer(new SaslHandshakeResponse(answer));
@@ -147,7 +151,11 @@ public final class Login {
             exchange.answer(
                     new SaslHandshakeResponse(
                             answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())));
-            link.closeAfterAnswers("the SASL mechanisms are PLAIN and OAUTHBEARER, not " + asked);
+            link.closeAfterAnswers(
+                    "the SASL mechanisms are "
+                            + String.join(", ", Mechanism.NAMES)
+                            + ", not "
+                            + asked);
         }
     }
 
@@ -168,14 +176,15 @@ public final class Login {
             return;
         }
         byte[] message = exchange.request().data().authBytes();
+        Scram algorithm = mechanism.scram();
+        if (algorithm != null) {
+            continueScram(exchange, algorithm, message);
+            return;
+        }
         String token = mechanism.tokenIn(message);
         String actsAs = mechanism.actsAs(message);
         if (token == null) {
-            turnAway(
-                    exchange,
-                    Failures.of(
-                            ErrorCode.UNAUTHORIZED,
-                            "the message of SASL " + mechanism + " is malformed"));
+            malformed(exchange);
         } else if (door == null) {
             admit(
                     new Credentials("", ByteString.copyFromUtf8(token), false, actsAs),
@@ -186,6 +195,52 @@ public final class Login {
         } else {
             renew(exchange, ByteString.copyFromUtf8(token));
         }
+    }
+
+    private void continueScram(Exchange<?> exchange, Scram algorithm, byte[] message) {
+        if (scram == null) {
+            scram = ScramExchange.begin(algorithm, message);
+            if (scram == null) {
+                malformed(exchange);
+            } else {
+                send(exchange, scram.challenge());
+            }
+            return;
+        }
+        ScramClaim claim = scram.claimIn(message);
+        if (claim == null) {
+            malformed(exchange);
+        } else {
+            admit(
+                    Credentials.scram(claim, scram.actsAs()),
+                    _ -> confirmScram(exchange, claim),
+                    failure -> refuse(exchange, failure));
+        }
+    }
+
+    /** Names no lifetime, since a renewal could only prove the same token again. */
+    private void confirmScram(Exchange<?> exchange, ScramClaim claim) {
+        byte[] signature = admissions.sign(claim);
+        if (signature == null) {
+            reject(exchange, "the token was revoked");
+        } else {
+            send(exchange, ScramExchange.confirmation(signature));
+        }
+    }
+
+    private static void send(Exchange<?> exchange, String message) {
+        exchange.answer(
+                new SaslAuthenticateResponse(
+                        new SaslAuthenticateResponseData()
+                                .setAuthBytes(message.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    private void malformed(Exchange<?> exchange) {
+        String used = Objects.requireNonNull(mechanism).saslName();
+        turnAway(
+                exchange,
+                Failures.of(
+                        ErrorCode.UNAUTHORIZED, "the message of SASL " + used + " is malformed"));
     }
 
     private Caller caller() {
@@ -286,17 +341,14 @@ public final class Login {
                                 : failure.getAdvice());
         if (mechanism == Mechanism.OAUTHBEARER && !bare && stage != Stage.CLOSED) {
             stage = Stage.CHALLENGED;
-            exchange.answer(
-                    new SaslAuthenticateResponse(
-                            new SaslAuthenticateResponseData()
-                                    .setAuthBytes(CHALLENGE.getBytes(StandardCharsets.UTF_8))));
+            send(exchange, CHALLENGE);
         } else {
             reject(exchange, rejection);
         }
     }
 
     private boolean isFinal(Failure failure) {
-        return required && failure.getCode() == ErrorCode.UNAUTHORIZED.number();
+        return (required || scram != null) && failure.getCode() == ErrorCode.UNAUTHORIZED.number();
     }
 
     private void reject(Exchange<?> exchange, String cause) {

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.SaslAuthenticateResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +120,11 @@ final class RequestQueue {
     private List<ByteBuf> encode(
             OpenExchange<?> exchange, AbstractResponse response, List<Payload> payloads) {
         if (exchange.isBare()) {
-            return List.of(Unpooled.copyInt(0)); // an empty token confirms the login
+            byte[] token = ((SaslAuthenticateResponse) response).saslAuthBytes();
+            return List.of(
+                    Unpooled.buffer(Integer.BYTES + token.length)
+                            .writeInt(token.length)
+                            .writeBytes(token));
         }
         if (throttle != null) {
             throttle.answered(response, payloads);

@@ -95,9 +95,8 @@ class LoginTest {
     }
 
     @Test
-    void scramIsNotOffered() {
-        assertThat(handshake("SCRAM-SHA-256", 1))
-                .isEqualTo(Errors.UNSUPPORTED_SASL_MECHANISM.code());
+    void kerberosIsNotOffered() {
+        assertThat(handshake("GSSAPI", 1)).isEqualTo(Errors.UNSUPPORTED_SASL_MECHANISM.code());
         assertThat(client.isClosedByNode()).isTrue();
     }
 
