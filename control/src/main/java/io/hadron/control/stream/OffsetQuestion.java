@@ -21,7 +21,10 @@ public sealed interface OffsetQuestion {
     /** The first visible record with the highest timestamp. */
     record Youngest(boolean committedOnly) implements OffsetQuestion {}
 
-    /** The end of the last term that is not above this one. */
+    /** An offset in remote storage, which no partition has. */
+record Tiered() implements OffsetQuestion {}
+
+/** The end of the last term that is not above this one. */
     record EndOfTerm(long term) implements OffsetQuestion {}
 
     /** Answers on the partition's shard, which must also be the caller. */
@@ -43,7 +46,8 @@ public sealed interface OffsetQuestion {
                     new RecordSearch(offsets, committedOnly, reply).atTime(timeMs);
             case Youngest(boolean committedOnly) ->
                     new RecordSearch(offsets, committedOnly, reply).youngest();
-            case EndOfTerm(long term) -> reply.answer(endOf(log, term));
+            case Tiered() -> reply.answer(Found.NOTHING);
+case EndOfTerm(long term) -> reply.answer(endOf(log, term));
         }
     }
 
@@ -52,7 +56,8 @@ public sealed interface OffsetQuestion {
             return Found.NOTHING;
         }
         long end = log.terms().endOf(term, log.committedEnd());
-        long known = log.terms().termAt(end - 1);
+        // As in Kafka, an earlier term without records is answered with the one before it.
+long known = term == log.term() ? term : log.terms().termAt(end - 1);
         return new Found(end, known == 0 ? term : known, -1);
     }
 }

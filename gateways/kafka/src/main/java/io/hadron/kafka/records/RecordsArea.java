@@ -19,7 +19,7 @@ public final class RecordsArea implements Area {
                 13,
                 exchange -> new Produce(exchange, firstBatches).start(lookups));
         routes.<FetchRequest>add(ApiKeys.FETCH, 4, 16, exchange -> Fetch.handle(exchange, lookups));
-        routes.add(ApiKeys.LIST_OFFSETS, 1, 7, offsets::list);
+        routes.add(ApiKeys.LIST_OFFSETS, 1, 11, offsets::list);
         routes.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, offsets::endsOfEpochs);
         routes.addBlocking(ApiKeys.DELETE_RECORDS, DeleteRecords::handle);
     }
