@@ -110,7 +110,7 @@ final class OfferPages implements InputReader.Receiver {
         // A mirror that was promoted without any record shows no sign of its loss.
         if ((ask.getOrigin() == 0 && !siblings.writer.partition.visible().mayHaveLost())
                 || ask.getSeen() <= input.lowMark()
-                || originAt(input.committedEnd() - 1) == 0) {
+                || originAt(Math.max(0, input.committedEnd() - 1)) == 0) {
             return false;
         }
         // If the whole term is lost, all open offers may be new.

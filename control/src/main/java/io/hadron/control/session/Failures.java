@@ -67,9 +67,7 @@ public final class Failures {
                         "offset "
                                 + asked
                                 + " is not in the partition, which holds "
-                                + lowMark
-                                + " to "
-                                + (end - 1))
+                                + (lowMark < end ? lowMark + " to " + (end - 1) : "no record; the next one gets offset " + end))
                 .setOffset(lowMark)
                 .build();
     }
