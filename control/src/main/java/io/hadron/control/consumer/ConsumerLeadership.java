@@ -104,7 +104,7 @@ final class ConsumerLeadership {
         }
         replayed = true;
         long end = partition.log().committedEnd();
-        long lowMark = partition.log().lowMark();
+        long lowMark = partition.firstOffset();
         if (awaitsOffsetsBeyond(end) || stopsForReadersBeyond(end)) {
             return;
         }

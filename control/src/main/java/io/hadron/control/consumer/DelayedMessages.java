@@ -53,7 +53,7 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
                 from,
                 partition.log().sizes().messageBytes(),
                 batches -> {
-                    page.setNext(Math.max(from, partition.log().lowMark()));
+                    page.setNext(Math.max(from, partition.firstOffset()));
                     batches.forEach(batch -> addAhead(page, batch, report));
                     reply.answer(page.build());
                 },

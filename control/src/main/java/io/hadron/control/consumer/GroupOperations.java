@@ -83,7 +83,7 @@ public final class GroupOperations {
                 GroupPartition.newBuilder()
                         .setIndex(controller.partition().place().index())
                         .setCommittedEnd(controller.partition().log().committedEnd())
-                        .setLowMark(controller.partition().log().lowMark())
+                        .setLowMark(controller.partition().firstOffset())
                         .setTerm(controller.log().term())
                         .setOldestOutstanding(-1);
         fill(figures, status, controller.channels().membersOf(group));

@@ -32,7 +32,7 @@ final class MissingRecords {
             reply.fail(partition.notServing());
             return;
         }
-        long lowest = Math.max(searched, partition.log().lowMark());
+        long lowest = Math.max(searched, partition.firstOffset());
         long end = partition.log().committedEnd();
         while (range < wanted.size() && wanted.to(range) <= lowest) {
             range++;
@@ -40,7 +40,7 @@ final class MissingRecords {
         long from = range == wanted.size() ? end : Math.max(lowest, wanted.from(range));
         if (from >= end) {
             reply.answer(wanted.minus(found.build()));
-        } else if (!found.isEmpty() && !partition.spec().retention().compact()) {
+        } else if (!found.isEmpty() && !partition.spec().isEverCompacted()) {
             // Retention removes only the oldest records.
             reply.answer(wanted.minus(found.add(from, end).build()));
         } else {

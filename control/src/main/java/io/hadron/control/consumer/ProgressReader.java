@@ -166,7 +166,7 @@ public final class ProgressReader {
 
     /** The head of an idle group may stand before entries that are no records. */
     private OptionalLong firstRecord(long from) {
-        long low = Math.max(from, partition.log().lowMark());
+        long low = Math.max(from, partition.firstOffset());
         long high = partition.log().committedEnd();
         if (low >= high || partition.visible().recordsBetween(low, high) == 0) {
             return OptionalLong.empty();
@@ -233,7 +233,7 @@ public final class ProgressReader {
      */
     private Map<Long, Long> keyIds(PipelineView view) {
         NavigableMap<Long, Long> ids = new TreeMap<>(view.keyIds());
-        partition.log().origins().runs().reversed().stream()
+        partition.log().origins().below(partition.log().endOffset()).runs().reversed().stream()
                 .filter(run -> run.origin() != 0)
                 .limit(Math.max(0, PipelineProgress.MAX_KEY_IDS - ids.size() - 1))
                 .forEach(run -> ids.put(run.offset(), run.origin()));

@@ -80,7 +80,7 @@ public final class GroupDefinitions implements GroupDirectory {
                                     new ConsumerInput.GroupConfigured(
                                             group.id(), group.meta().revision(), settings, start));
             if (known.contains(group.id())) {
-                configure.accept(partition.log().lowMark());
+                configure.accept(partition.firstOffset());
             } else {
                 resolveStart(partition, startOn(view, partition, group), configure);
             }
@@ -102,7 +102,7 @@ public final class GroupDefinitions implements GroupDirectory {
 
     private static void resolveStart(
             StreamController partition, StartPosition start, Consumer<Long> then) {
-        long low = partition.log().lowMark();
+        long low = partition.firstOffset();
         long end = partition.log().committedEnd();
         switch (start) {
             case StartPosition.First _ -> then.accept(low);

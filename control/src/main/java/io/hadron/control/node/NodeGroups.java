@@ -99,6 +99,7 @@ public final class NodeGroups {
                         logs.peers(),
                         logs.catchUp(),
                         logs.arrivals());
+        partitions.sendStartsBy(new StartRequests(controller.sender(), controller.timer()));
         KnownLeaders leaders = new KnownLeaders(controller.metadata());
         return new ReplicaDirector(
                 self,

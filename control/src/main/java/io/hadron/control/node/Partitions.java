@@ -3,6 +3,7 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.stream.DiskQuotas;
+import io.hadron.control.stream.PartitionStart;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.model.ObjectId;
@@ -37,6 +38,7 @@ public final class Partitions {
     private final LedSchedules schedules = new LedSchedules();
     private final DiskQuotas quotas = new DiskQuotas();
     private volatile boolean diskFull;
+    private volatile PartitionStart.Sender starts = (_, _) -> {};
     private volatile LongConsumer demand = _ -> {};
     private volatile Runnable onClockJump = () -> {};
 
@@ -56,12 +58,17 @@ public final class Partitions {
         demand = receiver;
     }
 
+    void sendStartsBy(PartitionStart.Sender sender) {
+        starts = sender;
+    }
+
     void onClockJump(Runnable action) {
         onClockJump = action;
     }
 
     void add(StreamController controller) {
         controller.rest().wakeBy(demand);
+        controller.start().sendBy(starts);
         byGroup.put(controller.log().group(), controller);
         bySlot.put(slot(controller), controller);
         controller.setDiskFull(diskFull);

@@ -99,9 +99,11 @@ final class InputReader {
         }
         problem = null;
         long floor =
-                result instanceof ReadResult.BelowLowMark below
-                        ? below.lowMark()
-                        : partition.intents().floor();
+                Math.max(
+                        partition.start().offset(),
+                        result instanceof ReadResult.BelowLowMark below
+                                ? below.lowMark()
+                                : partition.intents().floor());
         if (first < floor) {
             receiver.lost(first, Math.min(floor, end), view);
         } else if (result instanceof ReadResult.Batches(List<StoredBatch> batches)

@@ -162,7 +162,7 @@ public final class PipelineTerm {
     }
 
     private void configure(PipelineInfo info) {
-        long low = partition.log().lowMark();
+        long low = partition.firstOffset();
         if (writer.view.pipeline(info.id()) != null) {
             define(info.id(), low);
             return;

@@ -271,7 +271,7 @@ public final class StateExports {
 
     public static StateSummary.Builder summary(PipelineView view, StreamController partition) {
         StateExport.Summary work = view.copySummary();
-        long lowMark = partition.log().lowMark();
+        long lowMark = partition.firstOffset();
         StateSummary.Builder summary = StateSummary.newBuilder().setLowMark(lowMark);
         if (PipelineBacklog.lag(view, partition) > 0) {
             summary.setUnreadFrom(Math.max(view.head(), lowMark));

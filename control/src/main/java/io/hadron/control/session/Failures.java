@@ -67,7 +67,9 @@ public final class Failures {
                         "offset "
                                 + asked
                                 + " is not in the partition, which holds "
-                                + (lowMark < end ? lowMark + " to " + (end - 1) : "no record; the next one gets offset " + end))
+                                + (lowMark < end
+                                        ? lowMark + " to " + (end - 1)
+                                        : "no record; the next one gets offset " + end))
                 .setOffset(lowMark)
                 .build();
     }

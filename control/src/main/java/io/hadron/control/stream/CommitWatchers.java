@@ -76,7 +76,7 @@ final class CommitWatchers {
 
     private void advance() {
         if (listener != null) {
-            listener.advanced(partition.log().committedEnd(), partition.log().lowMark());
+            listener.advanced(partition.log().committedEnd(), partition.firstOffset());
         }
     }
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * will have that offset. Shard thread only.
  *
  * <p>Usually all replicas confirm the low mark. The offset goes through the log if it lies inside a
- * batch, or if a replica is silent. That way takes an offset, which consumers see as lag.
+ * batch, or if a replica is silent. That way takes an offset, which consumers see as lag. A dense
+ * stream uses its {@link PartitionStart} instead.
  */
 public final class ExactStart implements PartitionReader {
     private static final long PATIENCE_MS = 2_000;
@@ -35,6 +36,10 @@ public final class ExactStart implements PartitionReader {
                 partition.isServing() ? MirrorWrites.refusal(partition) : partition.notServing();
         if (refusal != null) {
             reply.fail(refusal);
+            return;
+        }
+        if (partition.spec().isDense()) {
+            partition.start().raise(offset, reply);
             return;
         }
         long start = Math.min(offset, new KafkaOffsets(partition).lastStable());

@@ -41,7 +41,7 @@ public final class FetchCall implements PartitionReader {
             failed(
                     Failures.outOfRange(
                             request.getOffset(),
-                            partition.log().lowMark(),
+                            partition.firstOffset(),
                             partition.log().committedEnd()));
         } else if (isAtEnd() && request.getMaxWaitMs() != 0) {
             timer =
@@ -101,7 +101,7 @@ public final class FetchCall implements PartitionReader {
                     failed(
                             Failures.outOfRange(
                                     request.getOffset(),
-                                    below.lowMark(),
+                                    Math.max(below.lowMark(), partition.firstOffset()),
                                     partition.log().committedEnd()));
             case ReadResult.Overloaded overloaded ->
                     failed(Failures.of(ErrorCode.OVERLOADED, overloaded.what()));
@@ -132,7 +132,7 @@ public final class FetchCall implements PartitionReader {
     private void respond(List<Payload> batches) {
         reply.answer(
                 FetchResponse.newBuilder()
-                        .setLowMark(partition.log().lowMark())
+                        .setLowMark(partition.firstOffset())
                         .setCommittedEnd(partition.log().committedEnd())
                         .setTerm(partition.log().term())
                         .build(),

@@ -19,7 +19,7 @@ public record KafkaOffsets(StreamController partition) {
     /** The first offset that can be read. */
     public long start() {
         IntentTable intents = partition.intents();
-        return Math.max(partition.log().lowMark(), Math.max(intents.floor(), intents.kafkaStart()));
+        return Math.max(partition.firstOffset(), Math.max(intents.floor(), intents.kafkaStart()));
     }
 
     /** The committed end without trailing term starts, so that a fail-over makes no lag. */

@@ -46,7 +46,13 @@ public final class Losses {
     /** Whether the partition has ever gone on without all its committed records. */
     public boolean any() {
         refresh();
-        return any;
+        return any || endsBelowStart();
+    }
+
+    /** Proves a loss that no node has reported. New records below the start would be hidden. */
+    private boolean endsBelowStart() {
+        ReplicaLog log = partition.log();
+        return log.endOffset() < partition.start().committed() && !log.isMirrorTerm();
     }
 
     /** Returns how often the log of the groups and pipelines has done so. */
@@ -59,7 +65,8 @@ public final class Losses {
     boolean holdsRecords() {
         PartitionListener readers = partition.watchers().listener();
         return any()
-                && (partition.transactions().appliedEnd() > partition.log().committedEnd()
+                && (endsBelowStart()
+                        || partition.transactions().appliedEnd() > partition.log().committedEnd()
                         || (ofReaders() > 0
                                 && (readers == null
                                         || readers.mayBeAhead(ofReaders.getLast().term()))));

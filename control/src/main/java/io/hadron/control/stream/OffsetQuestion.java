@@ -22,9 +22,9 @@ public sealed interface OffsetQuestion {
     record Youngest(boolean committedOnly) implements OffsetQuestion {}
 
     /** An offset in remote storage, which no partition has. */
-record Tiered() implements OffsetQuestion {}
+    record Tiered() implements OffsetQuestion {}
 
-/** The end of the last term that is not above this one. */
+    /** The end of the last term that is not above this one. */
     record EndOfTerm(long term) implements OffsetQuestion {}
 
     /** Answers on the partition's shard, which must also be the caller. */
@@ -47,7 +47,7 @@ record Tiered() implements OffsetQuestion {}
             case Youngest(boolean committedOnly) ->
                     new RecordSearch(offsets, committedOnly, reply).youngest();
             case Tiered() -> reply.answer(Found.NOTHING);
-case EndOfTerm(long term) -> reply.answer(endOf(log, term));
+            case EndOfTerm(long term) -> reply.answer(endOf(log, term));
         }
     }
 
@@ -57,7 +57,7 @@ case EndOfTerm(long term) -> reply.answer(endOf(log, term));
         }
         long end = log.terms().endOf(term, log.committedEnd());
         // As in Kafka, an earlier term without records is answered with the one before it.
-long known = term == log.term() ? term : log.terms().termAt(end - 1);
+        long known = term == log.term() ? term : log.terms().termAt(end - 1);
         return new Found(end, known == 0 ? term : known, -1);
     }
 }

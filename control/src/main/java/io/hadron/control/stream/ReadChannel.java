@@ -70,7 +70,7 @@ public final class ReadChannel implements PartitionReader {
 
     /** Answers the request that opened the channel, and starts to push. */
     public void start() {
-        long low = partition.log().lowMark();
+        long low = partition.firstOffset();
         long end = partition.log().committedEnd();
         Failure broken = originBefore == null ? null : refusal(originBefore, low, end);
         if (broken != null) {
@@ -219,7 +219,9 @@ public final class ReadChannel implements PartitionReader {
             case ReadResult.BelowLowMark below ->
                     failed(
                             Failures.outOfRange(
-                                    next, below.lowMark(), partition.log().committedEnd()));
+                                    next,
+                                    Math.max(below.lowMark(), partition.firstOffset()),
+                                    partition.log().committedEnd()));
             case ReadResult.Overloaded _ -> pause();
             case ReadResult.Damaged damaged ->
                     failed(

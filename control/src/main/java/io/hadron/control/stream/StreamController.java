@@ -36,6 +36,7 @@ public final class StreamController implements LogListener {
     private final CommitWatchers watchers = new CommitWatchers(this);
     private final Losses losses = new Losses(this);
     private final PartitionRest rest = new PartitionRest(this);
+    private final PartitionStart start = new PartitionStart(this);
     private final ReplicaLog log;
     private final PartitionHeap heap;
     private final PartitionTables tables;
@@ -113,6 +114,15 @@ public final class StreamController implements LogListener {
 
     public PartitionRest rest() {
         return rest;
+    }
+
+    public PartitionStart start() {
+        return start;
+    }
+
+    /** The low mark as readers see it. In a dense stream it may lie inside a batch. */
+    public long firstOffset() {
+        return Math.max(log.lowMark(), start.offset());
     }
 
     public Losses losses() {
@@ -225,12 +235,13 @@ public final class StreamController implements LogListener {
     @Override
     public void startServing(long term) {
         onAll = 0;
+        start.lead();
         machine.startServing(log.endOffset(), services.clock().millis());
         serving.start(log.committedEnd());
         // Tables that were copied from another replica may be ahead of the log that survived.
         shard.atTurnEnd(() -> {
             if (isServing()) {
-                losses.cover(machine.appliedEnd());
+                losses.cover(Math.max(machine.appliedEnd(), start.committed()));
             }
             awaitingTerm.drain();
         });
@@ -339,7 +350,11 @@ public final class StreamController implements LogListener {
      * @param then receives the offset on the shard; the committed end if there is no such record
      */
     public void offsetForTime(long timeMs, Consumer<Long> then) {
-        TimeSearch.start(log, services.logs().diskReads(), timeMs, then);
+        TimeSearch.start(
+                log,
+                services.logs().diskReads(),
+                timeMs,
+                found -> then.accept(Math.max(found, start.offset())));
     }
 
     // ------------------------------------------------------------------ retention
@@ -357,6 +372,7 @@ public final class StreamController implements LogListener {
         heap.count();
         if (isServing()) {
             trims.trimTo(intents().floor());
+            start.trim();
             trims.enforce(spec.retention());
         } else if (rest.isStandIn()) {
             trims.enforce(spec.retention());

@@ -61,7 +61,7 @@ public record VisibleRecords(StreamController partition) {
 
     /** Whether the log may hold wide gaps and thinned batches. */
     public boolean isSparse() {
-        return partition.spec().retention().compact() || mayHaveLost();
+        return partition.spec().isEverCompacted() || mayHaveLost();
     }
 
     /** Whether a loss or the end of a copy may have cut the log, or its readers' progress. */
@@ -92,7 +92,7 @@ public record VisibleRecords(StreamController partition) {
     }
 
     private long cleanMark() {
-        return partition.spec().retention().compact() ? partition.compaction().compactedTo() : 0;
+        return partition.spec().isEverCompacted() ? partition.compaction().compactedTo() : 0;
     }
 
     private long markedFrom(long offset) {
@@ -123,9 +123,10 @@ public record VisibleRecords(StreamController partition) {
 
     private ReadResult censored(long from, ReadResult.Batches found) {
         IntentTable intents = partition.intents();
-        if (from < intents.floor()) {
+        long floor = Math.max(intents.floor(), partition.start().offset());
+        if (from < floor) {
             found.batches().forEach(batch -> batch.payload().release());
-            return new ReadResult.BelowLowMark(intents.floor());
+            return new ReadResult.BelowLowMark(floor);
         }
         List<StoredBatch> shown = new ArrayList<>(found.batches().size());
         for (StoredBatch batch : found.batches()) {

@@ -26,6 +26,7 @@ public sealed interface MetadataCommand
                 DormancyCommand,
                 HealCommand,
                 MirrorCommand,
+                RaiseStarts,
                 MetadataCommand.RegisterNode,
                 MetadataCommand.NodeStarted,
                 MetadataCommand.NodesLost,

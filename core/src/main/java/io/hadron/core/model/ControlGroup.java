@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     deleted its data; ascending
  * @param losses the terms before which committed entries may be missing, oldest first
  * @param dormant null unless the partition is dormant; any change of term or learners ends that
+ * @param start of a dense partition: the records below this offset were deleted on request
  */
 public record ControlGroup(
         ControlGroupId id,
@@ -46,7 +47,8 @@ public record ControlGroup(
         List<NodeId> caughtUp,
         List<NodeId> leaving,
         List<LogLoss> losses,
-        @Nullable DormantMark dormant) {
+        @Nullable DormantMark dormant,
+        long start) {
     /** The largest number of nodes that may hold the data of a group at once. */
     public static final int MAX_HOLDERS = 15;
 
@@ -63,6 +65,7 @@ public record ControlGroup(
         Range.check("replicas", replicas.size(), 1, StreamSpec.MAX_REPLICAS);
         Range.check("learners", learners.size(), 0, MAX_HOLDERS - replicas.size());
         Range.check("term", term, 1, Long.MAX_VALUE);
+        Range.check("start", start, 0, Long.MAX_VALUE);
         Range.check("establishedTerm", establishedTerm, 0, term);
         if (!replicas.contains(leader)) {
             throw new IllegalArgumentException("leader " + leader + " is not in " + replicas);
@@ -104,7 +107,8 @@ public record ControlGroup(
                 caughtUp,
                 leaving,
                 List.of(),
-                null);
+                null,
+                0);
     }
 
     /** Creates a group in its first term, led by the first replica. */
@@ -237,7 +241,8 @@ public record ControlGroup(
                 caughtUp,
                 left,
                 losses,
-                dormant);
+                dormant,
+                start);
     }
 
     /** Records that the current term follows a loss, if the feature level can store that. */
@@ -258,11 +263,20 @@ public record ControlGroup(
                         caughtUp,
                         leaving,
                         LogLoss.add(losses, term, timeMs),
-                        null);
+                        null,
+                        start);
     }
 
     /** Sets or removes the mark of a dormant partition, within the same term. */
     public ControlGroup withDormant(@Nullable DormantMark mark) {
+        return inSameTerm(mark, start);
+    }
+
+    public ControlGroup withStart(long offset) {
+        return inSameTerm(dormant, offset);
+    }
+
+    private ControlGroup inSameTerm(@Nullable DormantMark mark, long newStart) {
         return new ControlGroup(
                 id,
                 kind,
@@ -277,7 +291,8 @@ public record ControlGroup(
                 caughtUp,
                 leaving,
                 losses,
-                mark);
+                mark,
+                newStart);
     }
 
     public boolean isDormant() {
@@ -349,7 +364,8 @@ public record ControlGroup(
                 newCaughtUp,
                 List.copyOf(left),
                 losses,
-                null);
+                null,
+                start);
     }
 
     private static List<NodeId> distinct(List<NodeId> nodes) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public enum DurableState {
     RECORDS(
             "records and their offsets",
-            "document Stream, key r",
+            "document Stream, key r, table CONTROL_GROUPS",
             List.of(
                     kept(),
                     kept("a forced promotion lists the loss"),

@@ -1,11 +1,11 @@
 package io.hadron.operations.page;
 
-import io.hadron.client.StartAt;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.Reader;
 import io.hadron.client.ReaderBuilder;
+import io.hadron.client.StartAt;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
@@ -182,10 +182,10 @@ public final class Follower implements AutoCloseable {
         addPartitions(message.partition());
         Deque<Range> ranges = Objects.requireNonNull(unread.get(message.partition()));
         if (message instanceof RecordCopy) {
-noteStandIn(ranges, message);
-} else {
-note(ranges, message.offset() + 1, message.originId());
-}
+            noteStandIn(ranges, message);
+        } else {
+            note(ranges, message.offset() + 1, message.originId());
+        }
         advance(ranges, message.offset());
         boolean isNew = ranges.getFirst().from() == message.offset();
         advance(ranges, message.offset() + 1);
@@ -193,19 +193,19 @@ note(ranges, message.offset() + 1, message.originId());
     }
 
     /**
- * A stand-in has no origin, and may begin a term of a dense stream. After a loss the old origin
- * stays, so that the next reader is refused.
- */
-private void noteStandIn(Deque<Range> ranges, Message standIn) {
-int partition = standIn.partition();
-StreamHistory now = StreamHistory.of(call, selection.stream(), StartAt.first());
-long before = now.originAt(partition, standIn.offset() - 1);
-if (origins.getOrDefault(partition, before) == before) {
-note(ranges, standIn.offset() + 1, now.originAt(partition, standIn.offset()));
-}
-}
+     * A stand-in has no origin, and may begin a term of a dense stream. After a loss the old origin
+     * stays, so that the next reader is refused.
+     */
+    private void noteStandIn(Deque<Range> ranges, Message standIn) {
+        int partition = standIn.partition();
+        StreamHistory now = StreamHistory.of(call, selection.stream(), StartAt.first());
+        long before = now.originAt(partition, standIn.offset() - 1);
+        if (origins.getOrDefault(partition, before) == before) {
+            note(ranges, standIn.offset() + 1, now.originAt(partition, standIn.offset()));
+        }
+    }
 
-private void addPartitions(int last) {
+    private void addPartitions(int last) {
         for (int added = unread.size(); readsAll && added <= last; added++) {
             unread.put(added, new ArrayDeque<>(List.of(new Range(added, 0, Range.OPEN))));
         }

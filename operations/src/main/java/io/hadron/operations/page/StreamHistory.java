@@ -44,10 +44,17 @@ record StreamHistory(String name, long id, List<PartitionHistory> partitions) {
         return new Cursor(id, backwards, knownPartitions, ranges, origins);
     }
 
-    /** Fails unless the cursor comes from this stream, or from one with which it shares a term. One that has passed no offset knows no term, and skips nothing. */
+    /**
+     * Fails unless the cursor comes from this stream, or from one with which it shares a term. One
+     * that has passed no offset knows no term, and skips nothing.
+     */
     void requireRelated(Cursor cursor) {
-        boolean isAtZero = !cursor.ranges.isEmpty() && Cursor.positions(cursor.ranges).values().stream().allMatch(at -> at == 0);
-if (cursor.streamId != id && !isAtZero
+        boolean isAtZero =
+                !cursor.ranges.isEmpty()
+                        && Cursor.positions(cursor.ranges).values().stream()
+                                .allMatch(at -> at == 0);
+        if (cursor.streamId != id
+                && !isAtZero
                 && partitions.stream()
                         .noneMatch(one ->
                                 one.origins().has(cursor.originOf(one.offsets().partition())))) {

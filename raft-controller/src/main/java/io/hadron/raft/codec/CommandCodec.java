@@ -25,6 +25,7 @@ import io.hadron.core.cluster.MetadataCommand.SetNodeMode;
 import io.hadron.core.cluster.MetadataCommand.SetNodeProperties;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.RaiseStarts;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.Managed;
@@ -87,6 +88,7 @@ public final class CommandCodec {
             case DormancyCommand.MarkDormant mark -> out.setMarkDormant(DormancyCodec.encode(mark));
             case DormancyCommand.Wake wake -> out.setWake(DormancyCodec.encode(wake));
             case HealCommand heal -> out.setHeal(HealingCodec.encode(heal));
+            case RaiseStarts starts -> out.setRaiseStarts(StartCodec.encode(starts));
             case MetadataCommand.PauseSchedule pause ->
                     out.setPauseSchedule(ScheduleCodec.encode(pause));
             case MirrorCommand.Promote promote -> out.setPromote(MirrorCodec.encode(promote));
@@ -152,6 +154,7 @@ public final class CommandCodec {
                             ValueCodec.decode(command.getConfigureKafkaGroup()));
             case MIRROR_REPORT -> MirrorCodec.decode(command.getMirrorReport());
             case MARK_DORMANT -> DormancyCodec.decode(command.getMarkDormant());
+            case RAISE_STARTS -> StartCodec.decode(command.getRaiseStarts());
             case WAKE -> DormancyCodec.decode(command.getWake());
             case HEAL -> HealingCodec.decode(command.getHeal());
             case PAUSE_SCHEDULE -> ScheduleCodec.decode(command.getPauseSchedule());
@@ -166,7 +169,7 @@ public final class CommandCodec {
                             command.getConfirmPurges().getPurgesList().stream()
                                     .map(ValueCodec::decode)
                                     .toList());
-            case RAISE_STARTS, COMMAND_NOT_SET ->
+            case COMMAND_NOT_SET ->
                     throw new UnreadableEntryException("a command of a newer version");
         };
     }

@@ -186,6 +186,7 @@ public final class EntryCodec {
                 .addAllReplicas(ValueCodec.numbers(group.replicas()))
                 .setLeader(group.leader().value())
                 .setTerm(group.term())
+                .setStart(group.start())
                 .setEstablishedTerm(group.establishedTerm())
                 .addAllEstablishedReplicas(ValueCodec.numbers(group.establishedReplicas()))
                 .addAllLearners(ValueCodec.numbers(group.learners()))
@@ -228,7 +229,8 @@ public final class EntryCodec {
                         .map(loss ->
                                 new LogLoss(loss.getNumber(), loss.getTerm(), loss.getTimeMs()))
                         .toList(),
-                group.hasDormant() ? DormancyCodec.decode(group.getDormant()) : null);
+                group.hasDormant() ? DormancyCodec.decode(group.getDormant()) : null,
+                group.getStart());
     }
 
     private static CrcTombstone encode(Tombstone tombstone) {

@@ -11,6 +11,7 @@ import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.Reply;
+import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerInput;
@@ -215,19 +216,28 @@ final class GroupAnswers {
         long before = request.getBefore() == -1 ? Long.MAX_VALUE : request.getBefore();
         return ShardCalls.await(
                 ShardCalls.<Trimmed>ask(
-                        partition.shard(),
-                        reply -> {
-                            if (partition.isServing()) {
-                                long earlier = partition.log().lowMark();
-                                partition.trim(
-                                        before,
-                                        mark ->
-                                                reply.answer(
-                                                        trimmed(partition, before, earlier, mark)));
-                            } else {
-                                reply.fail(partition.notServing());
-                            }
-                        }));
+                        partition.shard(), reply -> trim(partition, before, reply)));
+    }
+
+    private void trim(StreamController partition, long before, Reply<Trimmed> reply) {
+        long earlier = partition.firstOffset();
+        if (!partition.isServing()) {
+            reply.fail(partition.notServing());
+        } else if (partition.spec().isDense()) {
+            // By the time of the answer, the groups have forgotten the deleted messages.
+            long start =
+                    Math.max(earlier, Math.min(before, new KafkaOffsets(partition).lastStable()));
+            List<NamingText> warnings = trimmed(partition, before, earlier, start).warnings();
+            partition
+                    .start()
+                    .raise(
+                            before,
+                            Reply.of(
+                                    mark -> reply.answer(new Trimmed(mark, warnings)),
+                                    reply::fail));
+        } else {
+            partition.trim(before, mark -> reply.answer(trimmed(partition, before, earlier, mark)));
+        }
     }
 
     private Trimmed trimmed(StreamController partition, long wanted, long earlier, long mark) {

@@ -77,7 +77,7 @@ final class PartitionAnswers {
                     .setTombstonesRemovedTo(partition.compaction().tombstonesRemovedTo());
         }
         return status.setServing(majority && partition.rest().hasFigures())
-                .setLowMark(partition.log().lowMark())
+                .setLowMark(partition.firstOffset())
                 .setCommittedEnd(partition.log().committedEnd())
                 .setSizeBytes(bounds.sizeBytes())
                 .build();

@@ -47,14 +47,21 @@ public record ReadRequests(PartitionLookup lookup) {
 
     private static OffsetResponse offsets(
             StreamController partition, long offset, OffsetRequest request) {
-        long lowMark = partition.log().lowMark();
+        long lowMark = partition.firstOffset();
         long end = partition.log().committedEnd();
+        // A term without records shows a cursor beyond the end that its records are lost.
+        boolean hasOwnMark = partition.spec().isDense() && !partition.log().isMirrorTerm();
         return OffsetResponse.newBuilder()
                 .setOffset(offset)
                 .setLowMark(lowMark)
                 .setOrigins(
                         request.getWithOrigins()
-                                ? ByteString.copyFrom(partition.log().origins().below(end).encode())
+                                ? ByteString.copyFrom(
+                                        partition
+                                                .log()
+                                                .origins()
+                                                .below(hasOwnMark ? end + 1 : end)
+                                                .encode())
                                 : ByteString.EMPTY)
                 .setMirror(partition.spec().isMirror())
                 .setCommittedEnd(end)
@@ -68,7 +75,7 @@ public record ReadRequests(PartitionLookup lookup) {
     /** Finds the offset of a start position. Calls back on the shard. */
     public static void resolve(StreamController partition, Start start, Consumer<Long> then) {
         switch (start.getPosition()) {
-            case FIRST, UNRECOGNIZED -> then.accept(partition.log().lowMark());
+            case FIRST, UNRECOGNIZED -> then.accept(partition.firstOffset());
             case LATEST -> then.accept(partition.log().committedEnd());
             case OFFSET -> then.accept(start.getValue());
             case TIME -> partition.offsetForTime(start.getValue(), then);

@@ -44,6 +44,7 @@ final class GroupRules {
 
     private static void checkStep(ControlGroup was, ControlGroup is, MetadataOutcome outcome) {
         Invariant.check(is.term() >= was.term(), "terms only grow");
+        Invariant.check(is.start() >= was.start(), "deleted records never return");
         Invariant.check(
                 is.term() > was.term()
                         || (is.leader().equals(was.leader())

@@ -24,6 +24,7 @@ import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.RaiseStarts;
 import io.hadron.core.cluster.state.Counters;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
@@ -79,6 +80,7 @@ public final class MetadataMachine {
                             KafkaGroupApplier.apply(state, editor, changes);
                     case MetadataCommand.PauseSchedule pause ->
                             PauseApplier.apply(state, editor, pause);
+                    case RaiseStarts starts -> StartApplier.apply(editor, starts);
                     case RaiseLevel raise -> new LevelApplier(state, editor).apply(raise);
                     case AllocateProducerIds request -> apply(editor, request);
                     case ConfirmPurges confirmed -> apply(editor, confirmed);

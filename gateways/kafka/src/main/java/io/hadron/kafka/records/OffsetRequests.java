@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 record OffsetRequests(Lookups lookups) {
     private static final short EPOCHS_SINCE = 4;
     private static final short MAX_TIMESTAMP_SINCE = 7;
-private static final short LOCAL_SINCE = 8;
-private static final short TIERED_SINCE = 9;
-private static final short PENDING_UPLOAD_SINCE = 11;
+    private static final short LOCAL_SINCE = 8;
+    private static final short TIERED_SINCE = 9;
+    private static final short PENDING_UPLOAD_SINCE = 11;
 
     private record Question(
             Target target, int epoch, OffsetQuestion asked, BiConsumer<Errors, Found> answer) {}
@@ -84,7 +84,9 @@ private static final short PENDING_UPLOAD_SINCE = 11;
 
     private static @Nullable OffsetQuestion question(
             long timestamp, boolean committedOnly, short version) {
-        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP || (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP && version >= LOCAL_SINCE)) {
+        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP
+                || (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP
+                        && version >= LOCAL_SINCE)) {
             return new OffsetQuestion.Start();
         }
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
@@ -93,10 +95,12 @@ private static final short PENDING_UPLOAD_SINCE = 11;
         if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_SINCE) {
             return new OffsetQuestion.Youngest(committedOnly);
         }
-        if ((timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP && version >= TIERED_SINCE) || (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP && version >= PENDING_UPLOAD_SINCE)) {
-return new OffsetQuestion.Tiered();
-}
-return timestamp < 0 ? null : new OffsetQuestion.AtTime(timestamp, committedOnly);
+        if ((timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP && version >= TIERED_SINCE)
+                || (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP
+                        && version >= PENDING_UPLOAD_SINCE)) {
+            return new OffsetQuestion.Tiered();
+        }
+        return timestamp < 0 ? null : new OffsetQuestion.AtTime(timestamp, committedOnly);
     }
 
     private static BiConsumer<Errors, Found> into(
