@@ -1,14 +1,15 @@
 ------------------------------ MODULE TermMarks ------------------------------
-(* Replication of a mirror: the rules of ControlGroup.tla, with terms that start with a mark.          *)
+(* Mirrors and dense streams: the rules of ControlGroup.tla, with terms that start with a mark.        *)
 (* A mark takes no offset. A log has at most one, at its end, and the next entry or mark replaces it.  *)
 (* Each step of a replica is one durable write. Replicas compare terms and offsets, never contents.    *)
+(* No batch of a dense log names an origin or the clean end. This lineage travels beside the entries.  *)
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 
-CONSTANTS Replicas, SetSize, MaxTerm, MaxLog, MaxWipes, Bug
+CONSTANTS Replicas, SetSize, MaxTerm, MaxLog, MaxWipes, Dense, Bug
 
 VARIABLES term, established, base, learners,  \* the controller; base is the last established set
-          promoted,     \* new terms write a start batch
-          log,          \* per replica: its entries, and the term of its mark or 0
+          promoted,     \* new terms write a start batch, or an own mark if Dense
+          log,          \* per replica: its entries, the term of its mark or 0, and its lineage
           seen,         \* per replica: the fence
           lead,         \* per replica: its state as a leader
           chosen,       \* history: the longest committed prefix
@@ -23,7 +24,13 @@ Meets(S, Q) == 2 * Cardinality(Q \cap S) >= Cardinality(S)
 Max(S) == CHOOSE x \in S : \A y \in S : x >= y
 IsPrefix(a, b) == Len(a) <= Len(b) /\ a = SubSeq(b, 1, Len(a))
 
-Empty == [entries |-> <<>>, mark |-> 0]
+\* runs holds <<position, origin>>. An entry has its true origin (o), which no follower reads.
+Empty == [entries |-> <<>>, mark |-> 0, runs |-> {}, clean |-> 0]
+OriginAt(l, i) == LET at == Max({0} \cup {r[1] : r \in {s \in l.runs : s[1] <= i}})
+                  IN Max({0} \cup {r[2] : r \in {s \in l.runs : s[1] = at}})
+WithRun(l, i, o) == [l EXCEPT !.runs = {r \in @ : r[1] < i} \cup {<<i, o>>}]
+\* stands for a random id
+OwnOrigin(t) == MaxTerm + t
 End(l) == Len(l.entries)
 LastTerm(l) == IF l.mark > 0 \/ End(l) = 0 THEN l.mark ELSE l.entries[End(l)].t
 UpToDate(a, b) == LastTerm(a) > LastTerm(b) \/ (LastTerm(a) = LastTerm(b) /\ End(a) >= End(b))
@@ -31,14 +38,23 @@ Best(Q) == {d \in Q : \A q \in Q : UpToDate(log[d], log[q])}
 \* the term by which two entries are compared; a source repeats its terms after a restore
 Label(e) == IF Bug = "SourceTerms" /\ e.v > 0 THEN 0 ELSE e.t
 Shared(a, b) == Max({0} \cup {i \in 1..End(a) : i <= End(b) /\ Label(a.entries[i]) = Label(b.entries[i])})
-Cut(l, n) == [entries |-> SubSeq(l.entries, 1, n), mark |-> 0]
+Cut(l, n) == [entries |-> SubSeq(l.entries, 1, n), mark |-> 0,
+              runs |-> IF Bug = "CutKeepsOrigins" /\ n < End(l) THEN l.runs
+                       ELSE IF Bug = "IdleOriginStays" /\ n = End(l) THEN l.runs ELSE {r \in l.runs : r[1] <= n},
+              clean |-> IF n = 0 /\ Bug # "CleanEndStays" THEN 0 ELSE l.clean]
 \* a cut and its replacement are one write
-Put(l, n, e) == [entries |-> Append(SubSeq(l.entries, 1, n), e), mark |-> IF Bug = "MarkStays" THEN l.mark ELSE 0]
+Put(l, n, e) == [Cut(l, n) EXCEPT !.entries = Append(@, e), !.mark = IF Bug = "MarkStays" THEN l.mark ELSE 0]
 Mark(l, n, t) == [Cut(l, n) EXCEPT !.mark = t]
-TakeNext(l, from) == Put(l, Shared(l, from), from.entries[Shared(l, from) + 1])
+\* the entry comes with the run that begins at it, and the first entry with the clean end
+TakeNext(l, from) ==
+  LET i == Shared(l, from) + 1
+      put == [Put(l, i - 1, from.entries[i]) EXCEPT !.clean = IF i = 1 /\ @ = 0 THEN from.clean ELSE @]
+      sent == /\ \E r \in from.runs : r[1] = i
+              /\ Bug = "OneOriginPerTerm" /\ i > 1 => from.entries[i - 1].t # from.entries[i].t
+  IN IF sent THEN WithRun(put, i, OriginAt(from, i)) ELSE put
 
 \* held[r] is 0 until r has acknowledged the start of the term, then its acknowledged end plus 1
-Idle == [phase |-> "idle", set |-> {}, base |-> {}, learners |-> {}, batch |-> FALSE, best |-> Empty,
+Idle == [phase |-> "idle", set |-> {}, base |-> {}, learners |-> {}, own |-> FALSE, best |-> Empty,
          held |-> [r \in Replicas |-> 0]]
 Begun(l) == lead[l].phase \in {"starting", "serving"}
 Holders(l, n) == {r \in Replicas \ lead[l].learners : lead[l].held[r] > n}
@@ -55,11 +71,11 @@ Designate(l, S, W) ==
   /\ term < MaxTerm /\ term' = term + 1
   /\ wipes' = wipes + Cardinality(W) /\ wipes' <= MaxWipes
   /\ learners' = learners \cup W /\ l \in S \ learners' /\ Meets(base, base \ learners')
-  /\ promoted' \in {promoted, term > 0}
+  /\ promoted' \in {promoted, term > 0 \/ Dense}
   /\ log' = [r \in Replicas |-> IF r \in W THEN Empty ELSE log[r]]
   /\ seen' = Fenced(W \cup {l}, term')
   /\ lead' = [Deposed(W) EXCEPT ![l] = [Idle EXCEPT !.phase = "collecting", !.set = S, !.base = base,
-                                                    !.learners = learners', !.batch = promoted']]
+                                                    !.learners = learners', !.own = promoted']]
   /\ UNCHANGED <<established, base, chosen>>
 
 \* R2, R3: the leader fences Q and chooses a log. It may choose again while it copies.
@@ -80,15 +96,25 @@ Copy(l) ==
 Start(l) ==
   LET n == End(lead[l].best)
   IN /\ lead[l].phase = "copying" /\ Shared(log[l], lead[l].best) = n
-     /\ log' = [log EXCEPT ![l] = IF lead[l].batch THEN Put(@, n, [t |-> seen[l], v |-> 0]) ELSE Mark(@, n, seen[l])]
-     /\ lead' = [lead EXCEPT ![l].phase = "starting", ![l].best = Empty, ![l].base = {}, ![l].batch = FALSE,
+     /\ log' = [log EXCEPT ![l] = IF ~lead[l].own THEN Mark(@, n, seen[l])
+                                  ELSE IF ~Dense THEN Put(@, n, [t |-> seen[l], v |-> 0, o |-> 0])
+                                  ELSE IF Bug = "MarkWithoutOrigin" THEN Mark(@, n, seen[l])
+                                  ELSE WithRun(Mark(@, n, seen[l]), n + 1, OwnOrigin(seen[l]))]
+     /\ lead' = [lead EXCEPT ![l].phase = "starting", ![l].best = Empty, ![l].base = {}, ![l].own = @ /\ Dense,
                              ![l].held[l] = End(log'[l]) + 1]
      /\ UNCHANGED <<controller, seen, chosen>>
 
-\* the worst source: each term gets other records (v) for the offsets that it still lacks
+\* the worst source: each term gets other records (v) for the offsets that it still lacks,
+\* and another clean end. Any copied entry may begin an origin.
 Write(l) ==
   /\ lead[l].phase = "serving" /\ End(log[l]) < MaxLog
-  /\ log' = [log EXCEPT ![l] = [entries |-> Append(@.entries, [t |-> seen[l], v |-> seen[l]]), mark |-> 0]]
+  /\ LET i == End(log[l]) + 1
+         now == OriginAt(log[l], i)
+         copied == Dense /\ ~lead[l].own
+     IN \E o \in IF copied THEN {now, i} \ {0} ELSE {now} :
+          LET put == [log[l] EXCEPT !.entries = Append(@, [t |-> seen[l], v |-> seen[l], o |-> o]), !.mark = 0,
+                                    !.clean = IF i > 1 THEN @ ELSE IF copied THEN seen[l] ELSE 0]
+          IN log' = [log EXCEPT ![l] = IF o = now THEN put ELSE WithRun(put, i, o)]
   /\ lead' = [lead EXCEPT ![l].held[l] = @ + 1]
   /\ UNCHANGED <<controller, seen, chosen>>
 
@@ -146,4 +172,15 @@ Matching == \A r, s \in Replicas : IsPrefix(Cut(log[r], Shared(log[r], log[s])).
 \* logs that end in the same term are prefixes of one log, so the longer one is the better one
 OneLogPerTerm == \A r, s \in Replicas :
                    LastTerm(log[r]) = LastTerm(log[s]) /\ End(log[r]) <= End(log[s]) => IsPrefix(log[r].entries, log[s].entries)
+\* only records take offsets
+NoGap == \A r \in Replicas : \A i \in 1..End(log[r]) : log[r].entries[i].v > 0
+\* each replica knows the origin of each of its entries, and the clean end that came with the first one
+RightLineage == \A r \in Replicas : \A i \in 1..End(log[r]) :
+                  LET e == log[r].entries[i]
+                  IN /\ e.o > 0 /\ OriginAt(log[r], i) = e.o
+                     /\ i = 1 => log[r].clean = IF e.o > MaxTerm THEN 0 ELSE e.v
+\* the proof of continuity: logs with the same own origin at an offset are equal up to there
+OriginProves == \A r, s \in Replicas : \A i \in 1..End(log[r]) :
+                  i <= End(log[s]) /\ OriginAt(log[r], i) > MaxTerm /\ OriginAt(log[r], i) = OriginAt(log[s], i)
+                  => IsPrefix(Cut(log[r], i).entries, log[s].entries)
 =============================================================================

@@ -14,9 +14,12 @@ tlc() { # module, configuration, bug
     esac
     echo "$2 $3: ${said:-$(tail -3 now.log)}; $(grep -oE '[0-9]+ distinct states found' now.log | tail -1)"
 }
-for model in TermMarks TermMarksLong TermMarksSets; do tlc TermMarks.tla $model.cfg none; done
+for model in TermMarks TermMarksLong TermMarksSets TermMarksDense; do tlc TermMarks.tla $model.cfg none; done
 for bug in SourceTerms AckWithoutMark AdmitsWithoutMark MarkKeepsTail MarkStays FollowerCutsFirst LeaderCutsFirst; do
     tlc TermMarks.tla TermMarks.cfg $bug
+done
+for bug in MarkWithoutOrigin IdleOriginStays CutKeepsOrigins OneOriginPerTerm CleanEndStays; do
+    tlc TermMarks.tla TermMarksDense.cfg $bug
 done
 for order in none key strict; do tlc ParkingMC.tla Parking.$order.cfg none; done
 for bug in ParksInASecondEntry OpenIsNoRecord; do tlc ParkingMC.tla Parking.none.cfg $bug; done
