@@ -5,6 +5,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.storage.BatchFrame;
 import java.nio.ByteBuffer;
@@ -71,11 +72,18 @@ public final class Arrivals {
         }
         List<StoredBatch> batches = new ArrayList<>();
         try {
-            long next = split(bytes, base, RecordBatchLayout.leaderEpochOf(term), batches);
+            BatchView first = BatchView.of(bytes.bytes(), 0);
+            Lineage lineage =
+                    first.isControl() && first.hasValidCrc() ? Lineage.fromBatch(first) : null;
+            int start = lineage == null ? 0 : first.sizeBytes();
+            long next = split(bytes, start, base, RecordBatchLayout.leaderEpochOf(term), batches);
             if (next != end) {
                 throw new MalformedMessageException("entries end at " + next + ", not at " + end);
             }
-            return new PeerPayload.Records(batches);
+            return new PeerPayload.Records(batches, lineage);
+        } catch (BatchFormatException | IllegalArgumentException e) {
+            batches.forEach(batch -> batch.payload().release());
+            throw new MalformedMessageException("at offset " + base + ": " + e.getMessage());
         } catch (MalformedMessageException e) {
             batches.forEach(batch -> batch.payload().release());
             throw e;
@@ -84,12 +92,13 @@ public final class Arrivals {
         }
     }
 
-    private static long split(Payload all, long base, int epoch, List<StoredBatch> batches)
+    private static long split(
+            Payload all, int start, long base, int epoch, List<StoredBatch> batches)
             throws MalformedMessageException {
         ByteBuffer bytes = all.bytes();
         BatchView view = new BatchView();
         long next = base;
-        for (int at = 0; at < bytes.limit(); at += view.sizeBytes()) {
+        for (int at = start; at < bytes.limit(); at += view.sizeBytes()) {
             try {
                 view.wrap(bytes, at);
             } catch (BatchFormatException e) {

@@ -7,6 +7,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicationEffect;
 import io.hadron.core.replication.StopReason;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.storage.SpaceState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -176,7 +177,7 @@ final class Incoming {
         if (first < all.size() && Gaps.isGapAround(all.get(first), append.base())) {
             all = new ArrayList<>(all);
             all.set(first, Gaps.cut(all.get(first), append.base()));
-            payload = new PeerPayload.Records(all);
+            payload = new PeerPayload.Records(all, arrived.lineage());
         }
         List<StoredBatch> wanted = all.subList(first, all.size());
         Invariant.check(
@@ -195,6 +196,10 @@ final class Incoming {
             List<StoredBatch> all = arrived.batches();
             payload = new PeerPayload.Records(all.subList(0, all.size() - count));
         }
+    }
+
+    @Nullable Lineage lineage() {
+        return payload instanceof PeerPayload.Records arrived ? arrived.lineage() : null;
     }
 
     StateEntries offered() {

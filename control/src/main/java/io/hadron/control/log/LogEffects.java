@@ -2,8 +2,12 @@ package io.hadron.control.log;
 
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.machine.Invariant;
 import io.hadron.core.replication.ReplicationEffect;
 import io.hadron.core.replication.ReplicationInput;
+import io.hadron.core.replication.TermIndex;
+import io.hadron.core.replication.TermKind;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.batch.RecordBatchLayout;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -41,10 +45,7 @@ record LogEffects(
                             services.host().clock().millis(),
                             log.keepsOrigins() ? services.host().random().getAsLong() : 0,
                             () -> log.persisted(start.offset() + 1));
-            case ReplicationEffect.MarkTerm mark ->
-                    disk.terms(
-                            mark.index(),
-                            () -> log.durable(new ReplicationInput.MarkPersisted(mark.term())));
+            case ReplicationEffect.MarkTerm mark -> mark(mark);
             case ReplicationEffect.Append append ->
                     throw new IllegalStateException(
                             "an append must go through ReplicaLog.append: " + append);
@@ -92,8 +93,35 @@ record LogEffects(
         news.appended(last + 1);
     }
 
+    private void mark(ReplicationEffect.MarkTerm mark) {
+        TermIndex.Start start = mark.index().starts().getLast();
+        disk.origins().cut(start.offset());
+        if (start.kind() == TermKind.OWN_MARK && log.isLeader()) {
+            disk.origins().marked(start.offset(), services.host().random().getAsLong());
+        }
+        disk.terms(
+                mark.index(), () -> log.durable(new ReplicationInput.MarkPersisted(mark.term())));
+    }
+
+    private void takeLineage(ReplicationEffect.AppendEntries append) {
+        Lineage lineage = incoming.lineage();
+        if (lineage != null) {
+            disk.origins().extend(lineage, append.base(), append.end());
+            return;
+        }
+        TermIndex terms = log.terms();
+        Invariant.check(
+                terms.kindAt(append.base()) != TermKind.OWN_MARK
+                        || terms.termAt(append.base() - 1) == append.entryTerm(),
+                "term %d begins at %d without an origin",
+                append.entryTerm(),
+                append.base());
+        disk.origins().cut(append.base());
+    }
+
     private void append(ReplicationEffect.AppendEntries append) {
         List<StoredBatch> wanted = incoming.wanted(append);
+        takeLineage(append);
         wanted.forEach(owner::replicated); // notified first, because the owner may refuse a batch
         incoming.taken(wanted.size());
         if (append.changed() != null) {

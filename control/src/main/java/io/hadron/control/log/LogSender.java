@@ -1,5 +1,6 @@
 package io.hadron.control.log;
 
+import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
@@ -7,6 +8,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicationEffect;
 import io.hadron.core.replication.ReplicationInput;
+import io.hadron.proto.batch.Lineage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -168,6 +170,12 @@ final class LogSender {
     /** Sends the batches that were just read, with the machine's header. */
     void sendEntries(ReplicationEffect.SendEntries effect) {
         List<Payload> bytes = new ArrayList<>(batches.size());
+        Lineage lineage =
+                log.originIndex()
+                        .news(batches.getFirst().baseOffset(), batches.getLast().lastOffset() + 1);
+        if (lineage != null) {
+            bytes.add(new HeapPayload(lineage.toBatch()));
+        }
         for (StoredBatch batch : batches) {
             bytes.add(batch.payload());
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.batch.OriginHeader;
 import io.hadron.proto.batch.Origins;
 import io.hadron.proto.batch.Origins.Run;
@@ -13,15 +14,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Origins} of one replica's log. They are written just before their batches, and outlive
  * them. A state key is "o" and the first offset of a page of runs. Unlike the log's other keys,
  * these are part of the state that a new replica gets. Shard thread only.
+ *
+ * <p>A spaced log takes its origins from its batches. A dense log takes them from its own marks,
+ * and from the {@link Lineage} beside the batches. Only a dense log has the key "l", with its clean
+ * end.
  */
-final class OriginIndex {
+public final class OriginIndex {
     private static final byte PREFIX = 'o';
+    private static final byte[] CLEAN_END = {'l'};
     private static final int PAGE_RUNS = 64;
+    private static final long NO_LINEAGE = -1;
 
     private final long group;
     private final Shard shard;
@@ -30,6 +38,8 @@ final class OriginIndex {
     /** After a crash or a copy of the state, the store may have runs beyond the log's end. */
     private Origins stored = Origins.NONE;
 
+    private long cleanEnd = NO_LINEAGE;
+    private long storedCleanEnd = NO_LINEAGE;
     private boolean changed;
 
     /** The last run in its encoded form, which nearly every push needs. */
@@ -57,6 +67,12 @@ final class OriginIndex {
                 });
         stored = new Origins(runs);
         set(stored.below(end));
+        byte[] clean = state.get(CLEAN_END);
+        if (clean != null && clean.length != Long.BYTES) {
+            throw new IllegalArgumentException("the stored clean end is malformed");
+        }
+        cleanEnd = clean == null ? NO_LINEAGE : ByteBuffer.wrap(clean).getLong();
+        storedCleanEnd = cleanEnd;
     }
 
     Origins origins() {
@@ -69,10 +85,49 @@ final class OriginIndex {
                 : ByteString.copyFrom(origins.between(from, end).encode());
     }
 
+    /** Whether this replica has led an own mark, or has got a lineage. */
+    public boolean hasLineage() {
+        return cleanEnd != NO_LINEAGE;
+    }
+
+    /** Returns the lineage of these offsets, or null for a spaced log. */
+    public @Nullable Lineage lineage(long from, long end) {
+        return hasLineage() ? new Lineage(cleanEnd, origins.between(from, end)) : null;
+    }
+
+    /** As {@link #lineage}, but null if a replica with all earlier offsets would learn nothing. */
+    @Nullable Lineage news(long from, long end) {
+        return hasLineage() && origins.runAt(end - 1).offset() >= from ? lineage(from, end) : null;
+    }
+
+    /**
+     * Takes the lineage of the next offsets of the log. The write of their first batch stores it.
+     */
+    public void extend(Lineage lineage, long from, long end) {
+        if (from == 0 || !hasLineage()) {
+            cleanEnd = lineage.cleanEnd();
+        }
+        Origins next = origins.continued(lineage.origins(), from, end);
+        if (!next.equals(origins)) {
+            set(next);
+        }
+    }
+
+    /**
+     * Begins the origin of this leader's own mark. Other replicas get it with the term's first
+     * batch.
+     */
+    void marked(long offset, long origin) {
+        extend(
+                new Lineage(0, new Origins(List.of(new Run(offset, origin, offset)))),
+                offset,
+                offset + 1);
+    }
+
     /** Must be called before each batch is written. */
     void appending(StoredBatch batch) {
         Run run =
-                batch.control()
+                batch.control() && !hasLineage()
                         ? OriginHeader.readAdopted(BatchView.of(batch.payload().bytes(), 0))
                         : null;
         if (run != null) {
@@ -81,10 +136,21 @@ final class OriginIndex {
         if (changed) {
             store();
         }
+        if (cleanEnd != storedCleanEnd) {
+            storedCleanEnd = cleanEnd;
+            shard.write(
+                    new StoreOp.PutState(
+                            group,
+                            CLEAN_END,
+                            ByteBuffer.allocate(Long.BYTES).putLong(cleanEnd).array()));
+        }
     }
 
+    /** Forgets the runs from an offset on, also that of a mark without entries. */
     void cut(long newEnd) {
-        set(origins.below(newEnd));
+        if (newEnd <= newestFrom) {
+            set(origins.below(newEnd));
+        }
     }
 
     /** Keeps a page of runs below the low mark, to judge old positions of readers and copies. */

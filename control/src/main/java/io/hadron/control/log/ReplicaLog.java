@@ -17,6 +17,7 @@ import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.core.replication.ReplicationMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.core.replication.TermIndex;
+import io.hadron.core.replication.TermKind;
 import io.hadron.proto.batch.Origins;
 import io.hadron.storage.StoreOp;
 import java.nio.BufferUnderflowException;
@@ -365,6 +366,10 @@ public final class ReplicaLog {
         return disk.origins().origins();
     }
 
+    public OriginIndex originIndex() {
+        return disk.origins();
+    }
+
     /** The encoded origins of these offsets, for a client. */
     public ByteString originsBetween(long from, long end) {
         return disk.origins().encoded(from, end);
@@ -390,9 +395,9 @@ public final class ReplicaLog {
         return cached;
     }
 
-    /** Whether the last term of this log has started without a batch. */
+    /** Whether the last term of this log takes copied batches. */
     public boolean isMirrorTerm() {
-        return terms().isMarkedAt(endOffset());
+        return terms().kindAt(endOffset()) == TermKind.MIRROR_MARK;
     }
 
     /** Returns true also while the leader still recovers. */

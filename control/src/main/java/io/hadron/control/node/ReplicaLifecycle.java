@@ -19,6 +19,7 @@ import io.hadron.core.model.Tombstone;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.StopReason;
+import io.hadron.core.replication.TermKind;
 import io.hadron.storage.StoreOp;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,10 @@ final class ReplicaLifecycle {
         }
 
         /** Group and stream are of one version of the metadata, and a promotion starts a term. */
-        boolean isMarked() {
-            return group.kind() == ControlGroupKind.SPC && stream.spec().isMirror();
+        TermKind kind() {
+            return group.kind() == ControlGroupKind.SPC
+                    ? TermKind.of(stream.spec())
+                    : TermKind.BATCH;
         }
     }
 
@@ -118,7 +121,7 @@ final class ReplicaLifecycle {
                             group.establishedTerm(),
                             new ReplicaSet(group.establishedReplicas()),
                             new ReplicaSet(group.learners()),
-                            told.isMarked());
+                            told.kind());
             if (log.isToBeDropped(designation)) {
                 beginAnew(told);
             } else if (!hasForgottenOwnTerm(log, group)) {

@@ -11,6 +11,7 @@ import io.hadron.core.model.Dedupe;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ProducerRecord;
+import io.hadron.core.replication.TermKind;
 import io.hadron.proto.batch.BatchView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ final class PartitionTables {
 
     /** An empty replica must hear the leader's marks before its first batch. */
     private void loadCompaction(byte @Nullable [] marks) {
-        if (marks != null || partition.spec().retention().compact()) {
+        if (marks != null || partition.spec().isEverCompacted()) {
             compaction = new Compaction(partition, clock, marks);
         }
     }
@@ -134,7 +135,7 @@ final class PartitionTables {
 
     /** The term tells a copied batch. This node's metadata may be older or newer than the batch. */
     private void followCopy(BatchView batch) {
-        if (log.terms().isMarkedAt(batch.lastOffset())) {
+        if (log.terms().kindAt(batch.lastOffset()) == TermKind.MIRROR_MARK) {
             if (copy == null) {
                 copy = new CopyTables(log, transactions.intents());
             }

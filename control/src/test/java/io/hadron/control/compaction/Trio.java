@@ -35,6 +35,7 @@ import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectMeta;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
@@ -44,6 +45,7 @@ import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
+import io.hadron.core.replication.TermKind;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.Store;
@@ -107,6 +109,7 @@ public final class Trio {
     private ReplicaSet established = ReplicaSet.NONE;
     private long nowMs = 1_700_000_000_000L;
     private long term;
+    private long establishedTerm;
     private int leader = 1;
 
     /** One process. Its map holds three keys. */
@@ -249,6 +252,15 @@ public final class Trio {
         this(SPEC);
     }
 
+    static Trio dense() {
+        return new Trio(SPEC.withOffsets(OffsetKind.DENSE));
+    }
+
+    static Trio denseMirror() {
+        return new Trio(
+                SPEC.withOffsets(OffsetKind.DENSE).withMirror(new MirrorSpec.Restored("test")));
+    }
+
     static Trio mirror() {
         return mirror(new MirrorSpec.Restored("test"));
     }
@@ -258,9 +270,13 @@ public final class Trio {
     }
 
     void promote() {
-        spec = SPEC;
-        up.values().forEach(node -> node.partition.configure(spec));
+        configure(spec.withMirror(null));
         lead(leader);
+    }
+
+    void configure(StreamSpec changed) {
+        spec = changed;
+        up.values().forEach(node -> node.partition.configure(changed));
     }
 
     private Trio(StreamSpec spec) {
@@ -364,6 +380,14 @@ public final class Trio {
     }
 
     void lead(int id) {
+        designate(id);
+        established = members;
+        establishedTerm = term;
+        assertThat(leader().isServing()).isTrue();
+    }
+
+    /** Names the leader of a term that need not become established. */
+    void designate(int id) {
         leader = id;
         term++;
         var designation =
@@ -371,14 +395,12 @@ public final class Trio {
                         term,
                         new NodeId(id),
                         members,
-                        term - 1,
+                        establishedTerm,
                         established,
                         learners,
-                        spec.isMirror());
-        established = members;
+                        TermKind.of(spec));
         up.values().forEach(node -> node.partition.log().designated(designation));
         pass(Duration.ofSeconds(1));
-        assertThat(leader().isServing()).isTrue();
     }
 
     Node node(int id) {

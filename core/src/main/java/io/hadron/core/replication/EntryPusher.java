@@ -131,17 +131,9 @@ final class EntryPusher {
         long commitEnd = log.committedEnd();
         told(peer, commitEnd);
         boolean onlyVerifies = base == end && entryTerm == prevTerm;
-        boolean marked = !onlyVerifies && log.terms().isMarkedAt(base);
+        TermKind kind = onlyVerifies ? TermKind.BATCH : log.terms().kindAt(base);
         return new Entries(
-                term,
-                peer.session,
-                prevTerm,
-                entryTerm,
-                base,
-                end,
-                commitEnd,
-                log.lowMark(),
-                marked);
+                term, peer.session, prevTerm, entryTerm, base, end, commitEnd, log.lowMark(), kind);
     }
 
     private void told(PeerProgress peer, long commitEnd) {

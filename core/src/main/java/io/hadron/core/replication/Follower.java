@@ -156,7 +156,7 @@ public final class Follower extends ActiveRole {
             if (held < log.endOffset() && !cut(held)) {
                 return;
             }
-            log.append(e.entryTerm(), e.marked(), held, e.end());
+            log.append(e.entryTerm(), e.kind(), held, e.end());
         }
         verifiedEnd = Math.max(verifiedEnd, e.end());
         if (complete) {
@@ -174,7 +174,7 @@ public final class Follower extends ActiveRole {
             if (mark.base() < log.endOffset() && !cut(mark.base())) {
                 return;
             }
-            log.mark(term);
+            log.mark(term, mark.kind());
         } else if (log.isMarkDurable(term)) {
             markPersisted();
         }
@@ -309,7 +309,7 @@ public final class Follower extends ActiveRole {
                                     entryTerm,
                                     base,
                                     read.end(),
-                                    log.terms().isMarkedAt(base))));
+                                    log.terms().kindAt(base))));
         }
     }
 

@@ -81,7 +81,7 @@ public sealed interface PeerMessage {
     /**
      * Leader to replica: one or more whole batches of the same term. The batches are sent along
      * with the message. If {@code base == end}, there are none, and the message only lets the
-     * replica verify its log below {@code base}. With {@code marked}, such a message is the mark of
+     * replica verify its log below {@code base}. With a marked kind, such a message is the mark of
      * the leader's term.
      *
      * @param prevTerm the term of the entry at {@code base - 1}; 0 at the very beginning
@@ -90,7 +90,7 @@ public sealed interface PeerMessage {
      * @param committedEnd the end of the entries that the leader knows to be committed; until its
      *     term is established, these are entries of earlier terms
      * @param lowMark the first offset that the leader's log still has
-     * @param marked whether {@code entryTerm} starts with a mark
+     * @param kind of {@code entryTerm}
      */
     record Entries(
             long term,
@@ -101,7 +101,7 @@ public sealed interface PeerMessage {
             long end,
             long committedEnd,
             long lowMark,
-            boolean marked)
+            TermKind kind)
             implements PeerMessage {
         public Entries {
             check(term > 0 && session > 0, "entries", term, session);
@@ -113,7 +113,7 @@ public sealed interface PeerMessage {
             check(0 <= base && base <= end, "entries", base, end);
             check(committedEnd >= 0 && lowMark >= 0, "entries' marks", committedEnd, lowMark);
             check(
-                    !marked || base < end || (prevTerm < term && entryTerm == term),
+                    !kind.isMarked() || base < end || (prevTerm < term && entryTerm == term),
                     "mark of a term",
                     prevTerm,
                     entryTerm);
@@ -128,12 +128,21 @@ public sealed interface PeerMessage {
                 long end,
                 long committedEnd,
                 long lowMark) {
-            this(term, session, prevTerm, entryTerm, base, end, committedEnd, lowMark, false);
+            this(
+                    term,
+                    session,
+                    prevTerm,
+                    entryTerm,
+                    base,
+                    end,
+                    committedEnd,
+                    lowMark,
+                    TermKind.BATCH);
         }
 
         /** Whether this is the mark with which the leader's term starts at {@code base}. */
         public boolean isMark() {
-            return marked && base == end;
+            return kind.isMarked() && base == end;
         }
     }
 
@@ -181,10 +190,10 @@ public sealed interface PeerMessage {
      * Answer to a {@link CopyRequest}: one or more whole batches of the same term, sent along with
      * the message.
      *
-     * @param marked whether {@code entryTerm} starts with a mark
+     * @param kind of {@code entryTerm}
      */
     record CopiedEntries(
-            long term, long prevTerm, long entryTerm, long base, long end, boolean marked)
+            long term, long prevTerm, long entryTerm, long base, long end, TermKind kind)
             implements PeerMessage {
         public CopiedEntries {
             check(
@@ -197,7 +206,7 @@ public sealed interface PeerMessage {
         }
 
         public CopiedEntries(long term, long prevTerm, long entryTerm, long base, long end) {
-            this(term, prevTerm, entryTerm, base, end, false);
+            this(term, prevTerm, entryTerm, base, end, TermKind.BATCH);
         }
     }
 

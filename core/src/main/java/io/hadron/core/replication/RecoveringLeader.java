@@ -275,7 +275,7 @@ public final class RecoveringLeader extends LeadingRole {
             return;
         }
         cutOwnTail();
-        log.append(copy.entryTerm(), copy.marked(), copy.base(), copy.end());
+        log.append(copy.entryTerm(), copy.kind(), copy.base(), copy.end());
         copyOn(from);
     }
 
@@ -291,8 +291,8 @@ public final class RecoveringLeader extends LeadingRole {
 
     private void start() {
         Invariant.check(phase == Phase.COLLECTING || phase == Phase.COPYING, "start in %s", phase);
-        if (designation.marked()) {
-            log.mark(term());
+        if (designation.kind().isMarked()) {
+            log.mark(term(), designation.kind());
         } else {
             log.appendTermStart(term());
         }

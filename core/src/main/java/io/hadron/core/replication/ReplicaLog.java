@@ -72,10 +72,10 @@ final class ReplicaLog {
     }
 
     /** Starts a term at the end of the log, without a batch. Replaces the mark of an empty term. */
-    void mark(long term) {
+    void mark(long term, TermKind kind) {
         Invariant.check(
                 terms.lastTerm() < term, "term %d marked after term %d", term, terms.lastTerm());
-        terms = terms.cutTo(endOffset).with(new TermIndex.Start(term, endOffset, true));
+        terms = terms.cutTo(endOffset).with(new TermIndex.Start(term, endOffset, kind));
         effects.add(new MarkTerm(term, terms));
     }
 
@@ -95,10 +95,8 @@ final class ReplicaLog {
     /**
      * Appends entries received from another replica. All of them have the same term. They replace a
      * mark at the end of the log, even that of a higher term: such a term was never established.
-     *
-     * @param marked whether the term of the entries starts with a mark
      */
-    void append(long entryTerm, boolean marked, long base, long end) {
+    void append(long entryTerm, TermKind kind, long base, long end) {
         TermIndex before = terms;
         terms = terms.cutTo(endOffset);
         Invariant.check(
@@ -113,7 +111,7 @@ final class ReplicaLog {
                 terms.lastTerm());
 
         if (entryTerm > terms.lastTerm()) {
-            terms = terms.with(new TermIndex.Start(entryTerm, base, marked));
+            terms = terms.with(new TermIndex.Start(entryTerm, base, kind));
         }
         endOffset = end;
         effects.add(new AppendEntries(entryTerm, base, end, terms.equals(before) ? null : terms));

@@ -17,8 +17,7 @@ public sealed interface ReplicationInput {
      * @param establishedReplicas the replica set of the last established term, empty for none
      * @param learners replicas that receive the log but do not count for fencing, for commit or as
      *     a source of recovery: members that have lost data, and nodes that are to become members
-     * @param marked whether the term starts with a mark, which takes no offset, instead of a batch;
-     *     only the leader uses this
+     * @param kind how the term starts; only the leader uses this
      */
     record Designated(
             long term,
@@ -27,7 +26,7 @@ public sealed interface ReplicationInput {
             long establishedTerm,
             ReplicaSet establishedReplicas,
             ReplicaSet learners,
-            boolean marked)
+            TermKind kind)
             implements ReplicationInput {
 
         public Designated {
@@ -50,7 +49,14 @@ public sealed interface ReplicationInput {
                 long establishedTerm,
                 ReplicaSet establishedReplicas,
                 ReplicaSet learners) {
-            this(term, leader, replicas, establishedTerm, establishedReplicas, learners, false);
+            this(
+                    term,
+                    leader,
+                    replicas,
+                    establishedTerm,
+                    establishedReplicas,
+                    learners,
+                    TermKind.BATCH);
         }
 
         public Designated(
@@ -166,8 +172,9 @@ public sealed interface ReplicationInput {
     record Stop(StopReason reason) implements ReplicationInput {}
 
     /**
-     * The controller knows that the leader of a term has committed its own entries up to this end.
-     * A replica without the last of them ignores it.
+     * The controller knows that the leader of a term has committed its log up to this end. A
+     * replica ignores it unless it holds that much of the term: the last entry, or the mark behind
+     * it.
      */
     record CommitRecorded(long term, long end) implements ReplicationInput {}
 }

@@ -160,7 +160,7 @@ public final class ReplicationMachine {
         if (!isLeader()
                 && end > log.committedEnd()
                 && end <= log.durableEnd()
-                && log.termBefore(end) == term) {
+                && (log.termBefore(end) == term || log.terms().termAt(end) == term)) {
             log.commit(end);
         }
     }

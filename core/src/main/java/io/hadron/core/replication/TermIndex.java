@@ -10,19 +10,14 @@ import java.util.List;
  * and the longest prefix that two logs share. Immutable. It changes once per term, and is stored in
  * the same write as the entry that changes it.
  *
- * <p>A term of a mirror starts with a <em>mark</em> instead of a batch. The mark takes no offset
- * and exists only in this index. While its term has no entry, it lies at the end of the log, and
- * the next entry or mark replaces it. So empty terms do not pile up.
+ * <p>A term of a mirror or a dense stream starts with a <em>mark</em> instead of a batch. The mark
+ * takes no offset and exists only in this index. While its term has no entry, it lies at the end of
+ * the log, and the next entry or mark replaces it. So empty terms do not pile up.
  */
 public record TermIndex(List<Start> starts) {
 
-    /**
-     * A term and the offset of its first entry.
-     *
-     * @param marked whether the term starts with a mark; otherwise its first entry is its start
-     *     batch
-     */
-    public record Start(long term, long offset, boolean marked) {
+    /** A term and the offset of its first entry. */
+    public record Start(long term, long offset, TermKind kind) {
 
         public Start {
             if (term < 1 || offset < 0) {
@@ -32,12 +27,16 @@ public record TermIndex(List<Start> starts) {
         }
 
         public Start(long term, long offset) {
-            this(term, offset, false);
+            this(term, offset, TermKind.BATCH);
+        }
+
+        public boolean marked() {
+            return kind.isMarked();
         }
 
         /** Returns the end of a log that holds this start and nothing after it. */
         long end() {
-            return marked ? offset : offset + 1;
+            return marked() ? offset : offset + 1;
         }
     }
 
@@ -76,8 +75,13 @@ public record TermIndex(List<Start> starts) {
 
     /** Whether the term at an offset starts with a mark. */
     public boolean isMarkedAt(long offset) {
+        return kindAt(offset).isMarked();
+    }
+
+    /** Returns the kind of the term at an offset. An unknown term counts as one with a batch. */
+    public TermKind kindAt(long offset) {
         int i = floor(offset);
-        return i >= 0 && starts.get(i).marked;
+        return i < 0 ? TermKind.BATCH : starts.get(i).kind;
     }
 
     /** Whether any term starts with a mark. */
@@ -87,14 +91,16 @@ public record TermIndex(List<Start> starts) {
 
     /** Returns the number of start batches at or after {@code from} and below {@code end}. */
     public long startsWithin(long from, long end) {
-        return starts.stream().filter(s -> !s.marked && s.offset >= from && s.offset < end).count();
+        return starts.stream()
+                .filter(s -> !s.marked() && s.offset >= from && s.offset < end)
+                .count();
     }
 
     /** Moves an end back over the start batches that lie directly before it. */
     public long beforeStarts(long end) {
         long at = end;
         for (int i = floor(end - 1); i >= 0 && starts.get(i).offset == at - 1; i--) {
-            if (starts.get(i).marked) {
+            if (starts.get(i).marked()) {
                 break;
             }
             at--;
@@ -168,8 +174,8 @@ public record TermIndex(List<Start> starts) {
 
     /**
      * Returns the stored form: a format byte and the number of terms, then term and offset of each
-     * start, big-endian. Only an index with marks has format 2, which adds a byte to each start: 1
-     * for a mark, 0 for a batch.
+     * start, big-endian. Only an index with marks has format 2, which adds the code of its kind to
+     * each start, in one byte.
      */
     public byte[] encode() {
         boolean marks = hasMarks();
@@ -178,7 +184,7 @@ public record TermIndex(List<Start> starts) {
         for (Start start : starts) {
             buffer.putLong(start.term).putLong(start.offset);
             if (marks) {
-                buffer.put((byte) (start.marked ? 1 : 0));
+                buffer.put((byte) start.kind.code());
             }
         }
         return buffer.array();
@@ -202,7 +208,11 @@ public record TermIndex(List<Start> starts) {
         }
         var starts = new ArrayList<Start>(count);
         for (int i = 0; i < count; i++) {
-            starts.add(new Start(buffer.getLong(), buffer.getLong(), marks && buffer.get() != 0));
+            starts.add(
+                    new Start(
+                            buffer.getLong(),
+                            buffer.getLong(),
+                            marks ? TermKind.of(buffer.get()) : TermKind.BATCH));
         }
         return new TermIndex(starts);
     }

@@ -71,7 +71,7 @@ final class BugPlanter {
                 d.establishedTerm(),
                 established,
                 learners,
-                d.marked());
+                d.kind());
     }
 
     static PeerMessage header(
@@ -88,7 +88,7 @@ final class BugPlanter {
                         e.end(),
                         e.end(),
                         e.lowMark(),
-                        e.marked())
+                        e.kind())
                 : header;
     }
 
@@ -97,7 +97,11 @@ final class BugPlanter {
                         && message instanceof PeerMessage.EntriesAck ack
                         && machine.terms()
                                 .starts()
-                                .contains(new TermIndex.Start(ack.term(), ack.verifiedEnd(), true))
+                                .contains(
+                                        new TermIndex.Start(
+                                                ack.term(),
+                                                ack.verifiedEnd(),
+                                                TermKind.MIRROR_MARK))
                 ? new PeerMessage.MarkAck(ack.term(), ack.session())
                 : message;
     }

@@ -50,8 +50,9 @@ final class ClusterModel {
         // Even seeds are mirrors. Half of them are promoted, and many of their terms stay empty.
         long markedTerms =
                 seed % 2 != 0 ? 0 : seed % 4 == 0 ? Long.MAX_VALUE : 1 + random.nextInt(8);
-        writes = markedTerms == 0 ? 12 : random.nextInt(13);
-        controller = new ControllerModel(random, NODES, markedTerms);
+        TermKind ownKind = seed % 8 < 5 ? TermKind.BATCH : TermKind.OWN_MARK;
+        writes = markedTerms == 0 && !ownKind.isMarked() ? 12 : random.nextInt(13);
+        controller = new ControllerModel(random, NODES, markedTerms, ownKind);
         audit = new CommitAudit(controller, nodes);
         for (int i = 1; i <= NODES; i++) {
             nodes.add(new ReplicaNode(new NodeId(i), this));

@@ -74,7 +74,7 @@ final class CommitAudit {
     void compare(ReplicaNode node, long end) {
         for (TermIndex.Start start : node.log().terms.starts()) {
             check(
-                    start.marked() == controller.isMarked(start.term()),
+                    start.kind() == controller.kind(start.term()),
                     "%s has the wrong kind of %s",
                     node.id(),
                     start);

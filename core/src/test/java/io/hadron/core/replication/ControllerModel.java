@@ -15,6 +15,7 @@ final class ControllerModel {
     private final int nodes;
     private final TreeMap<Long, ReplicaSet> sets = new TreeMap<>();
     private final long markedTerms;
+    private final TermKind ownKind;
     private long term = 1;
     private NodeId leader;
     private ReplicaSet replicas;
@@ -22,7 +23,8 @@ final class ControllerModel {
     private ReplicaSet established = ReplicaSet.NONE;
     private final TreeSet<NodeId> learners = new TreeSet<>();
 
-    ControllerModel(Random random, int nodes, long markedTerms) {
+    ControllerModel(Random random, int nodes, long markedTerms, TermKind ownKind) {
+        this.ownKind = ownKind;
         this.markedTerms = markedTerms;
         this.random = random;
         this.nodes = nodes;
@@ -39,11 +41,11 @@ final class ControllerModel {
                 establishedTerm,
                 established,
                 new ReplicaSet(List.copyOf(learners)),
-                isMarked(term));
+                kind(term));
     }
 
-    boolean isMarked(long ofTerm) {
-        return ofTerm <= markedTerms;
+    TermKind kind(long ofTerm) {
+        return ofTerm <= markedTerms ? TermKind.MIRROR_MARK : ownKind;
     }
 
     /** The members of the established set that count for the next recovery. */

@@ -39,19 +39,21 @@ class TermMarkTest {
     private static TermIndex marks(long... termsAndOffsets) {
         return new TermIndex(
                 Replicas.terms(termsAndOffsets).starts().stream()
-                        .map(start -> new TermIndex.Start(start.term(), start.offset(), true))
+                        .map(start ->
+                                new TermIndex.Start(
+                                        start.term(), start.offset(), TermKind.MIRROR_MARK))
                         .toList());
     }
 
     /** The mark of term 3 behind five entries of term 1. */
     private static Entries mark(long session) {
-        return new Entries(3, session, 1, 3, 5, 5, 0, 0, true);
+        return new Entries(3, session, 1, 3, 5, 5, 0, 0, TermKind.MIRROR_MARK);
     }
 
     /** A has marked term 3 behind five entries of term 1, and has sent the mark to B. */
     private static ReplicationMachine starting(ReplicaSet learners) {
         var machine = new ReplicationMachine(A, new ReplicaState(1, marks(1, 0), 0, 5, 0));
-        machine.step(new Designated(3, A, ABC, 1, ABC, learners, true));
+        machine.step(new Designated(3, A, ABC, 1, ABC, learners, TermKind.MIRROR_MARK));
         machine.step(new FencePersisted(3));
         assertThat(machine.step(report(B, 3, 1, marks(1, 0), 5)))
                 .containsExactly(new MarkTerm(3, marks(1, 0, 3, 5)), send(B, mark(1)));
@@ -97,7 +99,7 @@ class TermMarkTest {
         assertThat(machine.step(says(B, mark(1)))).isEmpty();
         assertThat(machine.step(new Truncated(5))).doesNotContain(send(B, new MarkAck(3, 1)));
         assertThat(machine.step(new MarkPersisted(3))).containsExactly(send(B, new MarkAck(3, 1)));
-        machine.step(says(B, new Entries(3, 1, 1, 3, 5, 7, 0, 0, true)));
+        machine.step(says(B, new Entries(3, 1, 1, 3, 5, 7, 0, 0, TermKind.MIRROR_MARK)));
         assertThat(machine.step(says(B, mark(2)))).containsExactly(send(B, new MarkAck(3, 2)));
         assertThat(machine.endOffset()).isEqualTo(7);
     }
@@ -114,7 +116,15 @@ class TermMarkTest {
         var disk = ReplicaState.NEW;
         for (long term = 1; term <= 2000; term++) {
             var machine = new ReplicationMachine(A, disk);
-            machine.step(new Designated(term, A, alone, term - 1, alone, ReplicaSet.NONE, true));
+            machine.step(
+                    new Designated(
+                            term,
+                            A,
+                            alone,
+                            term - 1,
+                            alone,
+                            ReplicaSet.NONE,
+                            TermKind.MIRROR_MARK));
             machine.step(new FencePersisted(term));
             machine.step(new MarkPersisted(term));
             assertThat(machine.step(new EstablishedAccepted(term)))
@@ -137,6 +147,28 @@ class TermMarkTest {
         TermIndex promoted = marks(1, 0, 2, 4).with(3, 5).with(4, 6);
         assertThat(promoted.startsWithin(0, 7)).isEqualTo(2);
         assertThat(promoted.beforeStarts(7)).isEqualTo(5);
+    }
+
+    @Test
+    void anOwnMarkKeepsItsKindOnFollowersAndOnDisk() {
+        var machine = follower(3, marks(1, 0), 5, 0);
+
+        machine.step(says(B, new Entries(3, 1, 1, 3, 5, 5, 0, 0, TermKind.OWN_MARK)));
+
+        TermIndex promoted = machine.terms();
+        assertThat(promoted.encode()).asHexString().endsWith("0000000000000003000000000000000502");
+        assertThat(TermIndex.decode(promoted.encode())).isEqualTo(promoted);
+        assertThat(promoted.kindAt(4)).isEqualTo(TermKind.MIRROR_MARK);
+    }
+
+    @Test
+    void aRecordedCommitOfAnIdleTermCountsOnlyWithItsMark() {
+        var with = new ReplicationMachine(A, new ReplicaState(3, marks(1, 0, 3, 5), 0, 5, 0));
+        var without = new ReplicationMachine(A, new ReplicaState(3, marks(1, 0), 0, 5, 0));
+        var recorded = new ReplicationInput.CommitRecorded(3, 5);
+
+        assertThat(with.step(recorded)).containsExactly(new CommitAdvanced(5));
+        assertThat(without.step(recorded)).isEmpty();
     }
 
     @Test

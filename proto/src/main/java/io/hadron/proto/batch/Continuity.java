@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The proof that a copy shows to its source before it goes on. It follows from the copied batches
- * alone.
+ * and their {@link Lineage} alone.
  *
  * <p>One process writes a term, and only appends. So two logs are equal up to an offset if they
  * share a batch below it, and no other term starts in between. Equal origins at an offset prove the
@@ -97,6 +97,31 @@ public record Continuity(
         return proof;
     }
 
+    /** As {@link #after(ByteBuffer)}; the batches of a dense log come with a lineage. */
+    public Continuity after(ByteBuffer batches, @Nullable Lineage lineage) {
+        Continuity next = after(batches);
+        return next.tracing(lineage, end, next.end);
+    }
+
+    /** Adds the lineage of the newest offsets. Null changes nothing. */
+    public Continuity tracing(@Nullable Lineage lineage, long from, long to) {
+        return lineage == null || from >= to
+                ? this
+                : new Continuity(
+                        end,
+                        from == 0 ? lineage.cleanEnd() : cleanEnd,
+                        lostEnd,
+                        lostOffsets,
+                        start,
+                        last,
+                        origins.continued(lineage.origins(), from, to));
+    }
+
+    /** Returns the lineage with which a restore imports these offsets of a dense log. */
+    public Lineage lineage(long from, long to) {
+        return new Lineage(cleanEnd, origins.between(from, to));
+    }
+
     private Continuity printsAfter(BatchView batch) {
         long next = Math.max(end, batch.nextOffset());
         Landmark landmark = Landmark.of(batch);
@@ -120,10 +145,11 @@ public record Continuity(
                     null);
         }
         boolean hasRecords = !batch.isControl() && batch.recordCount() > 0;
+        // In a dense log, only its records show such a promotion.
         return new Continuity(
                 next,
                 clean,
-                lostEnd,
+                hasRecords ? Math.min(lostEnd, end) : lostEnd,
                 lostOffsets,
                 start,
                 hasRecords ? Fingerprint.of(batch, null) : last);

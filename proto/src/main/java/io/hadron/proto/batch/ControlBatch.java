@@ -41,6 +41,9 @@ public final class ControlBatch {
     /** The type of the first of the offsets that a source had deleted before they were copied. */
     public static final short LOST = 108;
 
+    /** The type of a {@link Lineage} in a message between replicas. It takes no offset. */
+    public static final short LINEAGE = 109;
+
     private static final short VERSION = 0;
     private static final int KEY_BYTES = 4;
 

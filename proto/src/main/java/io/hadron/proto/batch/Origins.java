@@ -18,9 +18,9 @@ public record Origins(List<Run> runs) {
     private static final int RUN_BYTES = 3 * Long.BYTES;
 
     /**
-     * The offsets that follow a term start or a {@link Landmark}.
+     * The offsets that follow the start of a term, or a {@link Landmark}.
      *
-     * @param offset the place of that batch
+     * @param offset the place of that start or landmark
      * @param since the start of the origin's term. It differs from {@code offset} only where a copy
      *     has lost offsets; those below it have no known origin.
      */
@@ -117,6 +117,27 @@ public record Origins(List<Run> runs) {
         List<Run> longer = new ArrayList<>(before.runs);
         longer.add(run);
         return new Origins(longer);
+    }
+
+    /**
+     * Replaces the runs from an offset on by those of another log, up to {@code end}. A run begins
+     * only where the origin changes.
+     */
+    public Origins continued(Origins source, long from, long end) {
+        Origins before = below(from);
+        long last = before.runAt(from).origin;
+        List<Run> added = new ArrayList<>();
+        for (Run run : source.between(from, end).runs) {
+            if (run.origin != last) {
+                added.add(new Run(Math.max(from, run.offset), run.origin, run.since));
+                last = run.origin;
+            }
+        }
+        if (added.isEmpty()) {
+            return before;
+        }
+        added.addAll(0, before.runs);
+        return new Origins(added);
     }
 
     /** Returns the runs that begin below an offset. */

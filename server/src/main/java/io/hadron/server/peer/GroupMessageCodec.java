@@ -16,6 +16,7 @@ import io.hadron.core.replication.PeerMessage.Report;
 import io.hadron.core.replication.PeerMessage.StateOffer;
 import io.hadron.core.replication.PeerMessage.TermRefused;
 import io.hadron.core.replication.TermIndex;
+import io.hadron.core.replication.TermKind;
 import io.hadron.proto.frame.FrameException;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
@@ -49,9 +50,12 @@ final class GroupMessageCodec {
 
     /**
      * Added to the type if the message names a term that starts with a mark. Each term of an index
-     * then has a third number: 1 for a mark, 0 for a batch.
+     * then has a third number: the code of its kind.
      */
     private static final int MARKED = 64;
+
+    /** Added instead for entries of a term with an own mark. The type still fits one byte. */
+    private static final int OWN = 96;
 
     private GroupMessageCodec() {}
 
@@ -68,7 +72,7 @@ final class GroupMessageCodec {
             case Entries e -> {
                 put(
                         out,
-                        type(ENTRIES, e.marked()),
+                        type(ENTRIES, e.kind()),
                         e.term(),
                         e.session(),
                         e.prevTerm(),
@@ -83,7 +87,7 @@ final class GroupMessageCodec {
             case CopyRequest(long term, long from, long end) ->
                     put(out, COPY_REQUEST, term, from, end - from);
             case CopiedEntries e -> {
-                put(out, type(COPIED_ENTRIES, e.marked()), e.term(), e.prevTerm(), e.entryTerm());
+                put(out, type(COPIED_ENTRIES, e.kind()), e.term(), e.prevTerm(), e.entryTerm());
                 put(out, e.base(), e.end() - e.base(), payloadBytes);
             }
             case StateOffer offer -> {
@@ -111,6 +115,21 @@ final class GroupMessageCodec {
         put(out, type, message.term(), marks.clean(), marks.common(), marks.due(), marks.purge());
     }
 
+    private static int type(int plain, TermKind kind) {
+        return switch (kind) {
+            case BATCH -> plain;
+            case MIRROR_MARK -> plain + MARKED;
+            case OWN_MARK -> plain + OWN;
+        };
+    }
+
+    private static TermKind kindOf(int type) {
+        if (type > OWN) {
+            return TermKind.OWN_MARK;
+        }
+        return type > MARKED ? TermKind.MIRROR_MARK : TermKind.BATCH;
+    }
+
     private static int type(int plain, boolean marked) {
         return marked ? plain + MARKED : plain;
     }
@@ -132,7 +151,7 @@ final class GroupMessageCodec {
             TermIndex.Start start = starts.get(i);
             put(out, start.term() - term, start.offset() - offset);
             if (marks) {
-                Varint.write(out, start.marked() ? 1 : 0);
+                Varint.write(out, start.kind().code());
             }
             term = start.term();
             offset = start.offset();
@@ -184,7 +203,8 @@ final class GroupMessageCodec {
                                         Varint.readPositive(in),
                                         Varint.readPositive(in)));
                 case TERM_REFUSED -> plain(group, new TermRefused(term, Varint.readPositive(in)));
-                case ENTRIES, ENTRIES + MARKED -> readEntries(in, group, term, marked);
+                case ENTRIES, ENTRIES + MARKED, ENTRIES + OWN ->
+                        readEntries(in, group, term, kindOf(type));
                 case ENTRIES_ACK ->
                         plain(
                                 group,
@@ -200,7 +220,8 @@ final class GroupMessageCodec {
                     long from = Varint.readPositive(in);
                     yield plain(group, new CopyRequest(term, from, end(from, in)));
                 }
-                case COPIED_ENTRIES, COPIED_ENTRIES + MARKED -> readCopied(in, group, term, marked);
+                case COPIED_ENTRIES, COPIED_ENTRIES + MARKED, COPIED_ENTRIES + OWN ->
+                        readCopied(in, group, term, kindOf(type));
                 case STATE_OFFER, STATE_OFFER + MARKED -> readState(in, group, term, marked);
                 case COPIED_STATE, COPIED_STATE + MARKED ->
                         readCopiedState(in, group, term, marked);
@@ -217,7 +238,7 @@ final class GroupMessageCodec {
         return new GroupMessage(group, message, 0);
     }
 
-    private static GroupMessage readEntries(ByteBuf in, long group, long term, boolean marked)
+    private static GroupMessage readEntries(ByteBuf in, long group, long term, TermKind kind)
             throws FrameException {
         long session = Varint.readPositive(in);
         long prevTerm = Varint.readPositive(in);
@@ -229,20 +250,18 @@ final class GroupMessageCodec {
         return new GroupMessage(
                 group,
                 new Entries(
-                        term, session, prevTerm, entryTerm, base, end, committed, lowMark, marked),
+                        term, session, prevTerm, entryTerm, base, end, committed, lowMark, kind),
                 payload(in));
     }
 
-    private static GroupMessage readCopied(ByteBuf in, long group, long term, boolean marked)
+    private static GroupMessage readCopied(ByteBuf in, long group, long term, TermKind kind)
             throws FrameException {
         long prevTerm = Varint.readPositive(in);
         long entryTerm = Varint.readPositive(in);
         long base = Varint.readPositive(in);
         long end = end(base, in);
         return new GroupMessage(
-                group,
-                new CopiedEntries(term, prevTerm, entryTerm, base, end, marked),
-                payload(in));
+                group, new CopiedEntries(term, prevTerm, entryTerm, base, end, kind), payload(in));
     }
 
     private static GroupMessage readState(ByteBuf in, long group, long term, boolean marked)
@@ -299,7 +318,11 @@ final class GroupMessageCodec {
         for (int i = 0; i < count; i++) {
             term += Varint.readPositive(in);
             offset += Varint.readPositive(in);
-            starts.add(new TermIndex.Start(term, offset, marks && Varint.readPositive(in) != 0));
+            starts.add(
+                    new TermIndex.Start(
+                            term,
+                            offset,
+                            marks ? TermKind.of(Varint.readPositive(in)) : TermKind.BATCH));
         }
         return new TermIndex(starts);
     }

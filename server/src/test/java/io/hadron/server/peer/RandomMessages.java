@@ -3,6 +3,7 @@ package io.hadron.server.peer;
 import io.hadron.core.compaction.Marks;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.TermIndex;
+import io.hadron.core.replication.TermKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -61,13 +62,13 @@ final class RandomMessages {
                             end,
                             number(),
                             number(),
-                            random.nextBoolean());
+                            TermKind.of(random.nextInt(3)));
             case 4 -> new PeerMessage.EntriesAck(term, session, end);
             case 5 -> new PeerMessage.CommitNotice(term, end, base);
             case 6 -> new PeerMessage.CopyRequest(term, base, end);
             case 7 ->
                     new PeerMessage.CopiedEntries(
-                            term, prevTerm, entryTerm, base, end, random.nextBoolean());
+                            term, prevTerm, entryTerm, base, end, TermKind.of(random.nextInt(3)));
             case 8 -> new PeerMessage.CopiedState(term, 1_000_000 + base, terms());
             case 9 -> new PeerMessage.CleanQuery(term, new Marks(end, base, number(), number()));
             case 10 -> new PeerMessage.CleanReport(term, new Marks(end, base, number(), number()));
@@ -88,7 +89,9 @@ final class RandomMessages {
         for (int i = 0; i < count; i++) {
             starts.add(
                     new TermIndex.Start(
-                            i + 1, i * 1000L + random.nextInt(900), random.nextInt(4) == 0));
+                            i + 1,
+                            i * 1000L + random.nextInt(900),
+                            TermKind.of(Math.max(0, random.nextInt(8) - 5))));
         }
         return new TermIndex(starts);
     }

@@ -4,6 +4,7 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.TermIndex;
+import io.hadron.core.replication.TermKind;
 import io.hadron.simulation.world.Crash;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOp;
@@ -79,7 +80,7 @@ public final class PeerSabotage {
                             e.end(),
                             e.committedEnd(),
                             e.lowMark(),
-                            e.marked() && !e.isMark());
+                            e.isMark() ? TermKind.BATCH : e.kind());
             case PeerMessage.CommitNotice n ->
                     new PeerMessage.CommitNotice(term, n.committedEnd(), n.lowMark());
             case PeerMessage.EntriesAck a ->

@@ -1,0 +1,73 @@
+package io.hadron.proto.batch;
+
+import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells where batches of a dense log come from. A spaced log has these facts in its term starts and
+ * {@linkplain Landmark landmarks}. A dense log has no offset for them, so they travel beside the
+ * batches.
+ *
+ * @param cleanEnd see {@link Continuity#cleanEnd}; counts only with the batch at offset 0
+ * @param origins those of the batches. Offsets before the first run continue the log's last origin
+ */
+public record Lineage(long cleanEnd, Origins origins) {
+
+    private static final byte FORMAT = 1;
+    private static final int HEAD_BYTES = 1 + Long.BYTES;
+
+    public Lineage {
+        if (cleanEnd < 0) {
+            throw new IllegalArgumentException("the clean end of a lineage is negative");
+        }
+    }
+
+    /** Returns the lineage of one of the batches. A landmark names its origin itself. */
+    public Lineage of(BatchView batch) {
+        Origins.Run run = OriginHeader.read(batch);
+        return run == null ? this : new Lineage(cleanEnd, new Origins(List.of(run)));
+    }
+
+    /** Returns {format int8, cleanEnd int64, origins}, or no bytes for null. */
+    public static ByteString encode(@Nullable Lineage lineage) {
+        if (lineage == null) {
+            return ByteString.EMPTY;
+        }
+        byte[] runs = lineage.origins.encode();
+        ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + runs.length);
+        return ByteString.copyFrom(out.put(FORMAT).putLong(lineage.cleanEnd).put(runs).flip());
+    }
+
+    /**
+     * Returns null for no bytes.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
+    public static @Nullable Lineage decode(ByteString bytes) {
+        return bytes.isEmpty() ? null : read(bytes.asReadOnlyByteBuffer());
+    }
+
+    /** Returns a control batch that precedes entries between replicas. No log stores it. */
+    public ByteBuffer toBatch() {
+        return ControlBatch.of(ControlBatch.LINEAGE, encode(this).toByteArray(), 0);
+    }
+
+    /**
+     * Reads the result of {@link #toBatch}. Returns null for other batches.
+     *
+     * @throws IllegalArgumentException if the value is malformed
+     */
+    public static @Nullable Lineage fromBatch(BatchView batch) {
+        ByteBuffer value = ControlBatch.valueOf(batch, ControlBatch.LINEAGE);
+        return value == null ? null : read(value);
+    }
+
+    private static Lineage read(ByteBuffer in) {
+        if (in.remaining() < HEAD_BYTES || in.get() != FORMAT) {
+            throw new IllegalArgumentException("a lineage has an unknown format");
+        }
+        return new Lineage(in.getLong(), Origins.decode(in));
+    }
+}
