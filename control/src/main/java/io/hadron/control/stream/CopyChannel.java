@@ -140,9 +140,12 @@ public final class CopyChannel implements PartitionReader {
     }
 
     private boolean mayPush() {
-        Failure stale = isInTerm() ? cursor.staleness() : null;
-        if (stale != null) {
-            failed(stale);
+        if (isInTerm()) {
+            Failure refusal = cursor.kindRefusal();
+            refusal = refusal == null ? cursor.staleness() : refusal;
+            if (refusal != null) {
+                failed(refusal);
+            }
         }
         return !closed;
     }

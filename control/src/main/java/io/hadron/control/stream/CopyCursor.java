@@ -6,6 +6,7 @@ import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.compaction.Marks;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
@@ -13,6 +14,8 @@ import io.hadron.proto.batch.ControlBatch;
 import io.hadron.proto.batch.CopiedBatches;
 import io.hadron.proto.batch.GapBatch;
 import io.hadron.proto.batch.Landmark;
+import io.hadron.proto.batch.Lineage;
+import io.hadron.proto.batch.Origins;
 import io.hadron.proto.wire.CopyOpenRequest;
 import io.hadron.proto.wire.CopyPush;
 import io.hadron.proto.wire.Failure;
@@ -29,7 +32,7 @@ final class CopyCursor {
     private static final int MOST_GAPS = 1_024;
 
     /** The batches of one push, each with a reference. */
-    record Step(List<Payload> batches, long next, long records) {
+    record Step(List<Payload> batches, long next, long records, Origins origins) {
         long bytes() {
             return batches.stream().mapToLong(Payload::size).sum();
         }
@@ -37,6 +40,7 @@ final class CopyCursor {
 
     private final StreamController partition;
     private final boolean passesUndecided;
+    private final boolean takesDense;
     private final long until;
     private final CopiedIds ids;
     private long cleanEnd;
@@ -50,6 +54,7 @@ final class CopyCursor {
         this.partition = partition;
         this.ids = new CopiedIds(request.getWantsIds() ? partition.ids() : null);
         this.passesUndecided = request.getPassesUndecided();
+        this.takesDense = request.getTakesDense();
         this.until = request.hasUntil() ? request.getUntil() : Long.MAX_VALUE;
         this.next = request.hasFrom() ? request.getFrom() : proof.end();
         this.cleanEnd = proof.cleanEnd();
@@ -92,8 +97,11 @@ final class CopyCursor {
         List<Payload> batches = new ArrayList<>();
         long last = Math.min(until, partition.log().committedEnd());
         long at = next;
+        Origins origins = Origins.NONE;
         if (at >= lostEnd()) {
             lostEnd = Math.min(last, partition.visible().first());
+            Origins.Run run = partition.log().origins().runAt(lostEnd - 1);
+            origins = new Origins(List.of(new Origins.Run(at, run.origin(), run.since())));
             batches.add(ids.attach(landmark(ControlBatch.LOST, lostEnd, at++, 0, lostEnd - 1)));
         }
         long end = Math.min(last, lostEnd());
@@ -102,7 +110,7 @@ final class CopyCursor {
             batches.add(ids.attach(new HeapPayload(CopiedBatches.gap(at, to, 0))));
             at = to;
         }
-        return new Step(batches, at, 0);
+        return new Step(batches, at, 0, origins);
     }
 
     /** Converts the batches of a read, up to the first one that lies across an end of the copy. */
@@ -141,7 +149,7 @@ final class CopyCursor {
             }
             at = end;
         }
-        return new Step(batches, at, records);
+        return new Step(batches, at, records, partition.log().origins().between(next, at));
     }
 
     /**
@@ -154,7 +162,7 @@ final class CopyCursor {
     }
 
     Step nothing() {
-        return new Step(List.of(), next, 0);
+        return new Step(List.of(), next, 0, Origins.NONE);
     }
 
     /** Moves behind a step, and returns the header of its push. */
@@ -170,7 +178,33 @@ final class CopyCursor {
                 .setCommonMark(commonMark())
                 .setPurgeMark(marks().purge())
                 .setTerm(partition.log().term())
+                .setLineage(Lineage.encode(isDense() ? new Lineage(cleanEnd, step.origins) : null))
+                .setNeverWritten(
+                        partition.log().committedEnd() == 0
+                                && partition.log().originIndex().hasLineage())
                 .build();
+    }
+
+    /** The log of a new mirror may know its kind before its spec does. */
+    private boolean isDense() {
+        return partition.spec().isDense() || partition.log().originIndex().hasLineage();
+    }
+
+    /**
+     * Returns a failure if the copy would drop the lineage, or null. A link shows no advice, so the
+     * message has it.
+     */
+    @Nullable Failure kindRefusal() {
+        return takesDense || !isDense()
+                ? null
+                : Failures.builder(
+                                ErrorCode.INVALID_REQUEST,
+                                partition.place().name()
+                                        + " has dense offsets, which this copy cannot keep. A backup needs a newer hadron command. A mirror needs feature level "
+                                        + FeatureLevel.FROM_KAFKA
+                                        + " in its cluster, and offsets: dense")
+                        .setAdvice("Update the program that copies the stream.")
+                        .build();
     }
 
     /** Returns a failure if the copy may hold a value whose tombstone is gone, or null. */

@@ -95,11 +95,15 @@ final class CopyTables {
     void logged(BatchView batch) {
         long end = newest().end();
         if (batch.nextOffset() > end) {
+            Continuity proof = proofAt(batch.baseOffset()).after(batch);
+            if (end == 0) {
+                proof = proof.tracing(log.originIndex().lineage(0, 0), 0, proof.end());
+            }
             uncommitted.add(
                     new Uncommitted(
                             Math.max(end, batch.baseOffset()),
                             batch.isControl() ? 0 : batch.recordCount(),
-                            proofAt(batch.baseOffset()).after(batch).with(Origins.NONE)));
+                            proof.with(Origins.NONE)));
         }
     }
 

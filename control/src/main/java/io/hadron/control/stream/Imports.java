@@ -13,6 +13,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.GapBatch;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.batch.OriginHeader;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ImportRequest;
@@ -64,6 +65,9 @@ public final class Imports {
         if (refusal == null && (batches.size() > 0 || !byLink)) {
             refusal = MirrorWrites.importRefusal(partition, byLink);
         }
+        if (refusal == null && (batches.size() > 0 || !request.getLineage().isEmpty())) {
+            refusal = MirrorWrites.lineageRefusal(partition, request.getLineage(), byLink);
+        }
         // A restore may exceed the quota, as the saved cluster did. Only administrators restore.
         PartitionQuota quota = partition.quota();
         if (refusal == null && byLink && batches.size() > 0 && quota != null) {
@@ -72,7 +76,10 @@ public final class Imports {
         long before = log.endOffset();
         Writes writes = new Writes(release);
         try {
-            refusal = refusal == null ? appendAll(batches, writes) : refusal;
+            refusal =
+                    refusal == null
+                            ? appendAll(batches, Lineage.decode(request.getLineage()), writes)
+                            : refusal;
         } catch (RuntimeException e) {
             refusal =
                     Failures.of(
@@ -104,7 +111,11 @@ public final class Imports {
                 : copy.proofAt(end).with(log.origins().between(end - 1, end));
     }
 
-    private @Nullable Failure appendAll(Payload batches, Writes writes) {
+    private @Nullable Failure appendAll(Payload batches, @Nullable Lineage lineage, Writes writes) {
+        if (lineage != null && log.endOffset() == 0) {
+            // Even without batches: the copies of this mirror then know that its source is empty.
+            log.originIndex().extend(lineage, 0, 0);
+        }
         ByteBuffer bytes = batches.bytes();
         BatchView batch = new BatchView();
         Failure refusal = null;
@@ -114,10 +125,10 @@ public final class Imports {
                 continue;
             }
             if (batch.baseOffset() == end) {
-                refusal = appendOne(batch, batches.slice(at, batch.sizeBytes()), writes);
+                refusal = appendOne(batch, batches.slice(at, batch.sizeBytes()), lineage, writes);
             } else if (batch.baseOffset() < end && GapBatch.is(batch)) {
                 ByteBuffer rest = GapBatch.cut(batch, end, Long.MAX_VALUE);
-                refusal = appendOne(BatchView.of(rest, 0), new HeapPayload(rest), writes);
+                refusal = appendOne(BatchView.of(rest, 0), new HeapPayload(rest), lineage, writes);
             } else {
                 refusal =
                         Failures.builder(
@@ -135,7 +146,8 @@ public final class Imports {
         return refusal;
     }
 
-    private @Nullable Failure appendOne(BatchView batch, Payload payload, Writes writes) {
+    private @Nullable Failure appendOne(
+            BatchView batch, Payload payload, @Nullable Lineage lineage, Writes writes) {
         BatchInfo info = ProducerState.info(batch);
         Failure full =
                 batch.isControl()
@@ -149,7 +161,9 @@ public final class Imports {
                 instanceof AppendOutcome.NotAppended refused) {
             return Failures.refused(refused.reason(), partition.place() + ": " + refused.detail());
         }
-        if (batch.isControl()) {
+        if (lineage != null) {
+            log.originIndex().extend(lineage.of(batch), batch.baseOffset(), batch.nextOffset());
+        } else if (batch.isControl()) {
             adoptOrigin(batch);
         }
         partition.tables().logged(batch);

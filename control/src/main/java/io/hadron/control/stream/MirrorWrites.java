@@ -1,11 +1,13 @@
 package io.hadron.control.stream;
 
+import com.google.protobuf.ByteString;
 import io.hadron.control.session.Failures;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +47,37 @@ public final class MirrorWrites {
     /** Returns why a serving leader must append no batch of its own, or null. */
     static @Nullable Failure refusal(StreamController partition) {
         Failure refusal = refusal(partition.place().name(), partition.spec());
-        // Copies of a promoted mirror rely on a term start before its own records.
+        // Copies of a promoted mirror rely on a new term for its own records.
         return refusal == null && partition.log().isMirrorTerm()
                 ? Failures.builder(ErrorCode.UNAVAILABLE, partition.place() + " is being promoted")
                         .setOutcome(Outcome.DEFINITE)
                         .build()
                 : refusal;
+    }
+
+    /**
+     * Returns why the lineage of an import, or the lack of one, does not fit the mirror; or null.
+     */
+    static @Nullable Failure lineageRefusal(
+            StreamController partition, ByteString lineage, boolean byLink) {
+        PartitionPlace place = partition.place();
+        // The metadata know before the shard that a new mirror has taken the kind of its source.
+        SchemaObject.StreamInfo stream = partition.post().metadata().stream(place.stream());
+        boolean dense = (stream == null ? partition.spec() : stream.spec()).isDense();
+        try {
+            if (dense == (Lineage.decode(lineage) != null)) {
+                return null;
+            }
+        } catch (IllegalArgumentException e) {
+            return Failures.of(ErrorCode.INVALID_REQUEST, place + ": " + e.getMessage());
+        }
+        String cause =
+                byLink
+                        ? "unlike its source: delete the mirror, and create it again with hadron link mirror"
+                        : "unlike the copied batches: update hadron, and repeat the restore";
+        return Failures.of(
+                ErrorCode.IMPORT_REFUSED,
+                place.name() + " has " + (dense ? "dense" : "spaced") + " offsets, " + cause);
     }
 
     /** Returns why a serving leader takes no copied batches, or null. */

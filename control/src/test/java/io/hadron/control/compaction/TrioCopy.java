@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class TrioCopy implements Feed<CopyOpened, CopyPush> {
     final List<ByteBuffer> parts = new ArrayList<>();
     final List<CopyPush> headers = new ArrayList<>();
+    private final List<ByteString> lineages = new ArrayList<>();
     final CopyChannel channel;
 
     /** "proven", "unproven", or the name of an error. */
@@ -49,6 +50,7 @@ final class TrioCopy implements Feed<CopyOpened, CopyPush> {
 
     static CopyOpenRequest.Builder after(Trio mirror) {
         return CopyOpenRequest.newBuilder()
+                .setTakesDense(mirror.leader().spec().isDense())
                 .setProof(ByteString.copyFrom(mirror.leader().imports().proof().encode()));
     }
 
@@ -59,18 +61,24 @@ final class TrioCopy implements Feed<CopyOpened, CopyPush> {
 
     String into(Trio mirror) {
         channel.close();
-        parts.forEach(part -> assertThat(append(mirror, part)).startsWith("end"));
+        for (int i = 0; i < parts.size(); i++) {
+            assertThat(append(mirror, parts.get(i), lineages.get(i))).startsWith("end");
+        }
         return result;
     }
 
     /** Returns "end N", the name of an error, or nothing while the commit is missing. */
     static String append(Trio mirror, ByteBuffer batches) {
+        return append(mirror, batches, ByteString.EMPTY);
+    }
+
+    static String append(Trio mirror, ByteBuffer batches, ByteString lineage) {
         StringBuilder answer = new StringBuilder();
         AtomicInteger releases = new AtomicInteger();
         mirror.leader()
                 .imports()
                 .append(
-                        ImportRequest.getDefaultInstance(),
+                        ImportRequest.newBuilder().setLineage(lineage).build(),
                         new HeapPayload(batches),
                         false,
                         releases::incrementAndGet,
@@ -101,6 +109,7 @@ final class TrioCopy implements Feed<CopyOpened, CopyPush> {
         headers.add(header);
         if (bytes.hasRemaining()) {
             parts.add(bytes);
+            lineages.add(header.getLineage());
         }
     }
 

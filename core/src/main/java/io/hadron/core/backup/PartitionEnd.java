@@ -9,9 +9,22 @@ import io.hadron.core.consumer.OffsetRanges;
  * @param end the committed end
  * @param open the offsets of the open intents below the end
  * @param passEnd the furthest end of a pass of key compaction that this replica has begun
+ * @param start of a dense stream: the records below it were deleted on request
  */
 public record PartitionEnd(
-        long term, long lowMark, long end, OffsetRanges open, long passEnd, Marks marks) {
+        long term,
+        long lowMark,
+        long end,
+        OffsetRanges open,
+        long passEnd,
+        Marks marks,
+        long start) {
+
+    public PartitionEnd(
+            long term, long lowMark, long end, OffsetRanges open, long passEnd, Marks marks) {
+        this(term, lowMark, end, open, passEnd, marks, 0);
+    }
+
     /** The outcomes of all batches below this offset are final. The next copy goes on here. */
     public long settledEnd() {
         return open.isEmpty() ? end : open.first();

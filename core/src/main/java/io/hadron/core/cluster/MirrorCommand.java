@@ -41,6 +41,7 @@ public sealed interface MirrorCommand extends MetadataCommand {
      * another source is pinned.
      *
      * @param obstacle the sender's reason against more partitions; empty = none
+     * @param dense whether the source has dense offsets
      */
     record Pinned(
             ObjectId stream,
@@ -48,7 +49,8 @@ public sealed interface MirrorCommand extends MetadataCommand {
             MirrorState.Pin pin,
             int partitions,
             DataSize maxRecordSize,
-            String obstacle)
+            String obstacle,
+            boolean dense)
             implements Note {
         public Pinned {
             Range.check("partitions", partitions, 1, StreamSpec.MAX_PARTITIONS);
@@ -68,8 +70,22 @@ public sealed interface MirrorCommand extends MetadataCommand {
             this(stream, epoch, pin, partitions, maxRecordSize, "");
         }
 
+        public Pinned(
+                ObjectId stream,
+                long epoch,
+                MirrorState.Pin pin,
+                int partitions,
+                DataSize maxRecordSize,
+                String obstacle) {
+            this(stream, epoch, pin, partitions, maxRecordSize, obstacle, false);
+        }
+
+        public Pinned withDense(boolean isDense) {
+            return new Pinned(stream, epoch, pin, partitions, maxRecordSize, obstacle, isDense);
+        }
+
         public Pinned withObstacle(String text) {
-            return new Pinned(stream, epoch, pin, partitions, maxRecordSize, text);
+            return new Pinned(stream, epoch, pin, partitions, maxRecordSize, text, dense);
         }
     }
 

@@ -41,9 +41,22 @@ public sealed interface CopyInput {
      * next}.
      *
      * @param sourceFirst the first offset that the source still has
+     * @param neverWritten whether an end of 0 is that of an empty dense stream
      */
-    record Pushed(long attempt, long offset, long next, long sourceEnd, long sourceFirst)
+    record Pushed(
+            long attempt,
+            long offset,
+            long next,
+            long sourceEnd,
+            long sourceFirst,
+            boolean neverWritten)
             implements OfAttempt {
+
+        /** A push of a spaced source. */
+        public Pushed(long attempt, long offset, long next, long sourceEnd, long sourceFirst) {
+            this(attempt, offset, next, sourceEnd, sourceFirst, false);
+        }
+
         /** A push of a source that has deleted nothing. */
         public Pushed(long attempt, long offset, long next, long sourceEnd) {
             this(attempt, offset, next, sourceEnd, 0);

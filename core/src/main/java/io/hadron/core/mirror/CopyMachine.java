@@ -55,6 +55,9 @@ public final class CopyMachine {
 
     private boolean newSource;
 
+    /** The last attempt that has told the mirror that its source is empty. */
+    private long toldEmpty;
+
     /**
      * @param heldAtMs when the mirror last held all that the source had, as the metadata say
      */
@@ -165,8 +168,7 @@ public final class CopyMachine {
             unproven = "";
         }
         newSource = false;
-        // Every other log begins with the start of a term.
-        show(CopyState.COPYING, push.sourceEnd() == 0 ? EMPTY_SOURCE : "");
+        show(CopyState.COPYING, push.sourceEnd() == 0 && !push.neverWritten() ? EMPTY_SOURCE : "");
         next = push.next();
         sourceEnd = push.sourceEnd();
         heardMs = nowMs;
@@ -176,6 +178,10 @@ public final class CopyMachine {
             worked();
         }
         if (next > push.offset()) {
+            effects.add(new CopyEffect.Import(attempt));
+        } else if (sourceEnd == 0 && push.neverWritten() && toldEmpty < attempt) {
+            // Otherwise the copies of this mirror could not tell it from a part of a cycle.
+            toldEmpty = attempt;
             effects.add(new CopyEffect.Import(attempt));
         }
         return effects;

@@ -47,6 +47,16 @@ class CopyMachineTest {
     }
 
     @Test
+    void anEmptyDenseSourceIsNoProblemAndTheMirrorHearsOfItOnce() {
+        open(0, 0);
+        Pushed empty = new Pushed(1, 0, 0, 0, 0, true);
+
+        assertThat(machine.step(empty, 0)).containsExactly(new CopyEffect.Import(1));
+        assertThat(machine.step(empty, 0)).isEmpty();
+        assertThat(machine.status(0)).isEqualTo(new CopyStatus(CopyState.COPYING, 0, 0, 0, 0, ""));
+    }
+
+    @Test
     void aMirrorThatIsAlwaysBehindShowsItsDistance() {
         open(0, 0);
         for (long now = 1; now <= 20_000; now++) {

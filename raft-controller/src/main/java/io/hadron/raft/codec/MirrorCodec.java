@@ -188,6 +188,7 @@ final class MirrorCodec {
                                     .setPin(encode(source.pin()))
                                     .setPartitions(source.partitions())
                                     .setMaxRecordBytes(source.maxRecordSize().bytes())
+                                    .setDense(source.dense())
                                     .setObstacle(source.obstacle()));
             case MirrorCommand.Stopped end ->
                     out.setPartition(end.partition())
@@ -225,7 +226,8 @@ final class MirrorCodec {
                             decode(source.getPin()),
                             source.getPartitions(),
                             new DataSize(source.getMaxRecordBytes()),
-                            source.getObstacle());
+                            source.getObstacle(),
+                            source.getDense());
             case STOPPED ->
                     new MirrorCommand.Stopped(
                             stream, epoch, partition, note.getTerm(), decode(note.getStopped()));

@@ -36,7 +36,13 @@ public final class BackupCalls {
      * @param marks the clean, common, due and purge mark
      */
     public record End(
-            long term, long lowMark, long end, List<Long> open, long passEnd, List<Long> marks) {}
+            long term,
+            long lowMark,
+            long end,
+            List<Long> open,
+            long passEnd,
+            List<Long> marks,
+            long start) {}
 
     private final BlockingCalls calls;
     private final Lane lane;
@@ -159,7 +165,8 @@ public final class BackupCalls {
                         end.getCleanMark(),
                         end.getCommonMark(),
                         end.getDueMark(),
-                        end.getPurgeMark()));
+                        end.getPurgeMark()),
+                end.getStart());
     }
 
     private void eachNode(

@@ -21,8 +21,10 @@ import io.hadron.proto.wire.StateExportResponse;
 import io.hadron.proto.wire.StateQuestion;
 import io.hadron.proto.wire.StreamInfo;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ public final class SourceCalls {
             String clusterId,
             Map<String, StreamMetadata> found,
             Map<String, HadronException> forbidden,
+            Set<String> dense,
             boolean wentBack) {}
 
     private final Lane lane;
@@ -65,7 +68,12 @@ public final class SourceCalls {
     private CompletableFuture<Streams> streamsAt(
             Connection node, List<String> names, boolean fresh) {
         Streams all =
-                new Streams(node.welcome().getClusterId(), new HashMap<>(), new HashMap<>(), false);
+                new Streams(
+                        node.welcome().getClusterId(),
+                        new HashMap<>(),
+                        new HashMap<>(),
+                        new HashSet<>(),
+                        false);
         List<StreamInfo> known =
                 names.stream()
                         .flatMap(name -> Stream.ofNullable(lane.known(StreamName.parse(name))))
@@ -76,6 +84,7 @@ public final class SourceCalls {
                                 all.clusterId(),
                                 all.found(),
                                 all.forbidden(),
+                                all.dense(),
                                 known.stream().anyMatch(before -> wentBack(before, all))));
     }
 
@@ -112,6 +121,10 @@ public final class SourceCalls {
                         lane.requestTimeout())
                 .thenAccept(answer -> {
                     lane.learn(answer);
+                    answer.getStreamsList().stream()
+                            .filter(StreamInfo::getDense)
+                            .forEach(one ->
+                                    all.dense().add(one.getNamespace() + "/" + one.getName()));
                     for (StreamMetadata one : FromWire.metadata(answer)) {
                         all.found().put(one.namespace() + "/" + one.name(), one);
                     }

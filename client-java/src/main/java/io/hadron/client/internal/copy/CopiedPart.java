@@ -1,7 +1,9 @@
 package io.hadron.client.internal.copy;
 
 import io.hadron.proto.batch.Continuity;
+import io.hadron.proto.batch.Lineage;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One push of a source.
@@ -9,6 +11,7 @@ import java.nio.ByteBuffer;
  * @param offset the first offset of the batches
  * @param next the offset after them
  * @param batches checked and converted, in heap memory that the receiver owns; may be empty
+ * @param lineage of the batches; null unless the stream is dense
  * @param proof the proof of the copy with these batches
  * @param done returns the bytes to the window. Run it once, on any thread
  */
@@ -17,5 +20,22 @@ public record CopiedPart(
         long next,
         SourceEnds source,
         ByteBuffer batches,
+        @Nullable Lineage lineage,
         Continuity proof,
-        Runnable done) {}
+        Runnable done) {
+
+    /** A push of a spaced stream. */
+    public CopiedPart(
+            long offset,
+            long next,
+            SourceEnds source,
+            ByteBuffer batches,
+            Continuity proof,
+            Runnable done) {
+        this(offset, next, source, batches, null, proof, done);
+    }
+
+    public CopiedPart withDone(Runnable other) {
+        return new CopiedPart(offset, next, source, batches, lineage, proof, other);
+    }
+}

@@ -15,6 +15,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.CopiedBatches;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.batch.Origins;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
@@ -171,6 +172,7 @@ public final class CopyReader implements AutoCloseable {
                             .setPassesUndecided(request.passesUndecided())
                             .setWindowBytes(windowBytes)
                             .setWantsIds(request.wantsIds())
+                            .setTakesDense(request.takesDense())
                             .build();
             channel = connection.open(Method.COPY_OPEN, header, TIMEOUT, this, this);
         }
@@ -203,12 +205,14 @@ public final class CopyReader implements AutoCloseable {
             CopyPush header = frame.header(CopyPush.parser());
             int bytes = frame.payloadBytes();
             ByteBuffer batches = frame.bytes().slice(frame.payloadStart(), bytes);
+            Lineage lineage;
             try {
+                lineage = Lineage.decode(header.getLineage());
                 if (header.getOffset() != next
                         || CopiedBatches.convert(batches, next) != header.getNext()) {
                     throw new FrameException("a push does not continue the copy at offset " + next);
                 }
-            } catch (BatchFormatException e) {
+            } catch (BatchFormatException | IllegalArgumentException e) {
                 leave();
                 lost(
                         Failures.of(
@@ -220,7 +224,7 @@ public final class CopyReader implements AutoCloseable {
                                         + e.getMessage()));
                 return;
             }
-            proof = proof.after(batches);
+            proof = proof.after(batches, lineage);
             next = header.getNext();
             heldParts += bytes == 0 ? 0 : 1;
             Runnable done = bytes == 0 ? () -> {} : () -> onLoop(() -> giveBack(bytes));
@@ -231,8 +235,11 @@ public final class CopyReader implements AutoCloseable {
                             header.getCommittedEnd(),
                             header.getCommonMark(),
                             header.getPurgeMark(),
-                            header.getTerm());
-            listener.pushed(new CopiedPart(header.getOffset(), next, ends, batches, proof, done));
+                            header.getTerm(),
+                            header.getStart(),
+                            header.getNeverWritten());
+            listener.pushed(
+                    new CopiedPart(header.getOffset(), next, ends, batches, lineage, proof, done));
         }
 
         private void giveBack(int bytes) {

@@ -11,6 +11,7 @@ import io.hadron.proto.batch.Continuity;
  * @param until the end of a batch, or {@link Long#MAX_VALUE}. Later pushes have no batches
  * @param passesUndecided whether batches of open transactions come as gaps, without a wait
  * @param wantsIds whether deleted offsets come with the ids of their records
+ * @param takesDense whether the copy keeps the lineage of a dense stream
  */
 public record CopyRequest(
         long streamId,
@@ -19,7 +20,8 @@ public record CopyRequest(
         long from,
         long until,
         boolean passesUndecided,
-        boolean wantsIds) {
+        boolean wantsIds,
+        boolean takesDense) {
     public CopyRequest(
             long streamId,
             int partition,
@@ -27,12 +29,19 @@ public record CopyRequest(
             long from,
             long until,
             boolean passesUndecided) {
-        this(streamId, partition, proof, from, until, passesUndecided, false);
+        this(streamId, partition, proof, from, until, passesUndecided, false, true);
     }
 
     /** Only a copy that may hold the formats of feature level 14 asks for ids. */
     public CopyRequest withIds() {
-        return new CopyRequest(streamId, partition, proof, from, until, passesUndecided, true);
+        return new CopyRequest(
+                streamId, partition, proof, from, until, passesUndecided, true, takesDense);
+    }
+
+    /** Returns a request that a dense stream refuses. */
+    public CopyRequest spacedOnly() {
+        return new CopyRequest(
+                streamId, partition, proof, from, until, passesUndecided, wantsIds, false);
     }
 
     /** Asks for all decided batches that the copy lacks. */

@@ -9,6 +9,7 @@ import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ImportRequest;
@@ -29,9 +30,11 @@ import org.jspecify.annotations.Nullable;
 public final class Importer {
     private static final class Request {
         final List<ByteBuffer> batches;
+        final @Nullable Lineage lineage;
         final CompletableFuture<Long> end = new CompletableFuture<>();
 
-        Request(List<ByteBuffer> batches) {
+        Request(List<ByteBuffer> batches, @Nullable Lineage lineage) {
+            this.lineage = lineage;
             this.batches = List.copyOf(batches);
         }
     }
@@ -72,7 +75,12 @@ public final class Importer {
      * @return the committed end of the mirror
      */
     public CompletableFuture<Long> append(List<ByteBuffer> batches) {
-        Request request = new Request(batches);
+        return append(batches, null);
+    }
+
+    /** As above. A dense mirror needs the lineage of the batches, and a spaced one refuses it. */
+    public CompletableFuture<Long> append(List<ByteBuffer> batches, @Nullable Lineage lineage) {
+        Request request = new Request(batches, lineage);
         lane.loop()
                 .execute(() -> {
                     unanswered.add(request);
@@ -136,7 +144,10 @@ public final class Importer {
         to.connection()
                 .request(
                         Method.IMPORT,
-                        ImportRequest.newBuilder().setGroup(to.group()).build(),
+                        ImportRequest.newBuilder()
+                                .setGroup(to.group())
+                                .setLineage(Lineage.encode(request.lineage))
+                                .build(),
                         request.batches.stream().map(ByteBuffer::duplicate).toList(),
                         lane.requestTimeout(),
                         reply);

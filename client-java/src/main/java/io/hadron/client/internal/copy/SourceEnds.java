@@ -5,6 +5,9 @@ package io.hadron.client.internal.copy;
  *
  * @param decidedEnd the committed end, or the first batch of an open transaction that the copy
  *     lacks
+ * @param start of a dense stream: the records below it were deleted on request
+ * @param neverWritten whether an end of 0 is that of an empty stream, and not of a mirror that has
+ *     copied nothing
  */
 public record SourceEnds(
         long lowMark,
@@ -12,4 +15,6 @@ public record SourceEnds(
         long committedEnd,
         long commonMark,
         long purgeMark,
-        long term) {}
+        long term,
+        long start,
+        boolean neverWritten) {}

@@ -11,6 +11,7 @@ import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.MirrorState;
@@ -18,6 +19,7 @@ import io.hadron.core.model.MirrorState.Part;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -193,6 +195,13 @@ final class MirrorReports {
             }
             pin = source.pin();
             spec = spec.withMaxRecordSize(source.maxRecordSize());
+            // A dense source gives a spaced mirror no batch, so only an earlier source can have
+            // filled it.
+            if (source.dense()
+                    && state.featureLevel() >= FeatureLevel.FROM_KAFKA
+                    && (before.copy().epoch() == 0 || parts.isEmpty())) {
+                spec = spec.withOffsets(OffsetKind.DENSE);
+            }
             if (source.partitions() > spec.partitions()) {
                 String refusal =
                         source.obstacle().isEmpty()

@@ -94,13 +94,17 @@ final class ContentsCodec {
                         .put("maxRecordBytes", stream.maxRecordBytes());
         ArrayNode items = line.putArray("partitions");
         for (SavedPartition partition : stream.partitions()) {
-            items.addObject()
-                    .put("first", partition.first())
-                    .put("end", partition.end())
-                    .put("settledEnd", partition.settledEnd())
-                    .put("proof", partition.proof())
-                    .put("commonMark", partition.commonMark())
-                    .put("lostOffsets", partition.lostOffsets());
+            ObjectNode item =
+                    items.addObject()
+                            .put("first", partition.first())
+                            .put("end", partition.end())
+                            .put("settledEnd", partition.settledEnd())
+                            .put("proof", partition.proof())
+                            .put("commonMark", partition.commonMark())
+                            .put("lostOffsets", partition.lostOffsets());
+            if (partition.start() > 0) {
+                item.put("start", partition.start());
+            }
         }
         return line;
     }
@@ -221,7 +225,8 @@ final class ContentsCodec {
                             Fields.number(item, "settledEnd"),
                             Fields.text(item, "proof"),
                             Fields.number(item, "commonMark"),
-                            Fields.number(item, "lostOffsets")));
+                            Fields.number(item, "lostOffsets"),
+                            item.has("start") ? Fields.number(item, "start") : 0));
         }
         Fields.require(partitions.size() <= MAX_PARTITIONS, "a stream has too many partitions");
         SavedStream stream =

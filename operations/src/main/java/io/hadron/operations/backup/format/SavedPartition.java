@@ -10,9 +10,17 @@ import java.util.Base64;
  * @param proof the proof of continuity for the next point; empty = none
  * @param commonMark the common mark of key compaction when the partition's copy began
  * @param lostOffsets the offsets that retention removed before this point could save them
+ * @param start of a dense stream: the records below it were deleted on request. It may lie inside a
+ *     batch
  */
 public record SavedPartition(
-        long first, long end, long settledEnd, String proof, long commonMark, long lostOffsets) {
+        long first,
+        long end,
+        long settledEnd,
+        String proof,
+        long commonMark,
+        long lostOffsets,
+        long start) {
     public SavedPartition {
         Fields.require(
                 first >= 0
@@ -20,8 +28,25 @@ public record SavedPartition(
                         && settledEnd >= 0
                         && settledEnd <= end
                         && commonMark >= 0
-                        && lostOffsets >= 0,
+                        && lostOffsets >= 0
+                        && start >= 0
+                        && start <= end,
                 "the offsets of a partition are invalid");
+    }
+
+    public SavedPartition(
+            long first,
+            long end,
+            long settledEnd,
+            String proof,
+            long commonMark,
+            long lostOffsets) {
+        this(first, end, settledEnd, proof, commonMark, lostOffsets, 0);
+    }
+
+    /** The first offset that the readers of a restored stream get. */
+    public long firstShown() {
+        return Math.max(first, start);
     }
 
     /** Throws {@link IllegalArgumentException} if the proof is malformed. */

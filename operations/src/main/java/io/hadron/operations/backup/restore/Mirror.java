@@ -10,4 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param saved its records; null if it stays empty
  * @param ids the kind of its ids, if the point has those of deleted records; else null
  */
-record Mirror(String name, long id, @Nullable SavedStream saved, Dedupe.@Nullable IdKind ids) {}
+record Mirror(
+        String name,
+        long id,
+        @Nullable SavedStream saved,
+        Dedupe.@Nullable IdKind ids,
+        boolean dense) {
+
+    Mirror(String name, long id, @Nullable SavedStream saved, Dedupe.@Nullable IdKind ids) {
+        this(name, id, saved, ids, false);
+    }
+}

@@ -14,8 +14,10 @@ import io.hadron.operations.backup.format.StoreCalls;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.CopiedBatches;
 import io.hadron.proto.batch.IdGaps;
+import io.hadron.proto.batch.Lineage;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -49,12 +51,16 @@ final class RecordImport {
         final Importer importer;
         final SavedPartition saved;
         final Dedupe.@Nullable IdKind ids;
+
+        /** Holds the lineage of a dense stream; null for a spaced one. */
+        final @Nullable Continuity proof;
+
         long sentEnd;
         long storedEnd;
 
-        Partition(
-                String name, Importer importer, SavedPartition saved, Dedupe.@Nullable IdKind ids) {
-            this.ids = ids;
+        Partition(String name, Importer importer, SavedPartition saved, Mirror mirror) {
+            this.ids = mirror.ids();
+            this.proof = mirror.dense() ? saved.continuity() : null;
             this.name = name;
             this.importer = importer;
             this.saved = saved;
@@ -83,7 +89,7 @@ final class RecordImport {
                                 mirror.name() + "/" + index,
                                 copies.importer(mirror.name(), mirror.id(), index),
                                 saved.partitions().get(index),
-                                mirror.ids()));
+                                mirror));
             }
         }
     }
@@ -184,9 +190,12 @@ final class RecordImport {
         for (int at = 0; at < batches.limit(); at += batch.sizeBytes()) {
             partition.sentEnd = batch.wrap(batches, at).nextOffset();
         }
+        long from = BatchView.of(batches, 0).baseOffset();
+        Lineage lineage =
+                partition.proof == null ? null : partition.proof.lineage(from, partition.sentEnd);
         await(
                 new Sent(
-                        partition.importer.append(List.of(batches)),
+                        partition.importer.append(List.of(batches), lineage),
                         batches.limit(),
                         end -> partition.storedEnd = end));
     }

@@ -5,6 +5,7 @@ import io.hadron.client.internal.ClientTools;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.Figures;
@@ -336,7 +337,10 @@ public final class Restore {
                                 draft.name(),
                                 cluster.get(draft.ref()).id(),
                                 draft.records(),
-                                ids(draft)));
+                                ids(draft),
+                                draft.spec()
+                                        .text(StreamFields.OFFSETS)
+                                        .equals(OffsetKind.DENSE.text())));
             } else if (draft.ownsStreams()) {
                 streams.addAll(owned.mirrors(draft, cluster));
             }
@@ -350,10 +354,10 @@ public final class Restore {
                 mirror.saved() == null ? List.of() : mirror.saved().partitions();
         each(
                 IntStream.range(0, saved.size())
-                        .filter(index -> saved.get(index).first() > 0)
+                        .filter(index -> saved.get(index).firstShown() > 0)
                         .boxed()
                         .toList(),
-                index -> call.admin().trim(mirror.name(), index, saved.get(index).first()));
+                index -> call.admin().trim(mirror.name(), index, saved.get(index).firstShown()));
     }
 
     private ClusterObjects survey() {

@@ -173,7 +173,7 @@ final class CopyRound {
             if (!end.isKnownIn(part.source().term())) {
                 throw CutAttempt.spoiled(copy + " was read from a former leader");
             }
-            copy.write(part.batches(), end, until, writer);
+            copy.write(part, end, until, writer);
             copied.accept(part.batches().remaining());
             part.done().run();
             if (part.next() >= until) {

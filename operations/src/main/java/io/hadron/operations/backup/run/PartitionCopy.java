@@ -1,6 +1,7 @@
 package io.hadron.operations.backup.run;
 
 import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
+import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.client.internal.copy.CopyRequest;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.operations.OperationFailure;
@@ -8,7 +9,6 @@ import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.CopiedBatches;
-import java.nio.ByteBuffer;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
@@ -61,15 +61,16 @@ final class PartitionCopy {
         return new CopyRequest(stream.id(), index, proof, proof.end(), until, true);
     }
 
-    void write(ByteBuffer batches, PartitionEnd end, long until, PointWriter writer) {
+    void write(CopiedPart part, PartitionEnd end, long until, PointWriter writer) {
         proof =
                 CopiedBatches.save(
-                        batches,
-                        proof,
-                        end.settledEnd(),
-                        until,
-                        end.open()::contains,
-                        batch -> writer.add(stream.id(), index, batch));
+                                part.batches(),
+                                proof,
+                                end.settledEnd(),
+                                until,
+                                end.open()::contains,
+                                batch -> writer.add(stream.id(), index, batch))
+                        .tracing(part.lineage(), part.offset(), Math.min(until, part.next()));
     }
 
     void provenIn(long term) {
@@ -96,7 +97,8 @@ final class PartitionCopy {
                 cut.settledEnd(),
                 Base64.getEncoder().encodeToString(proof.keptFrom(from).encode()),
                 proof.cleanEnd(),
-                lost);
+                lost,
+                cut.start());
     }
 
     /** Returns true if a trim has deleted records of the cut before they were copied. */

@@ -131,6 +131,7 @@ record SourceCluster(Call call, BackupCalls calls, String id, StreamChoice choic
                 end.end(),
                 open.build(),
                 end.passEnd(),
-                new Marks(marks.get(0), marks.get(1), marks.get(2), marks.get(3)));
+                new Marks(marks.get(0), marks.get(1), marks.get(2), marks.get(3)),
+                end.start());
     }
 }

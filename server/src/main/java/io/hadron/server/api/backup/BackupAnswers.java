@@ -241,6 +241,7 @@ record BackupAnswers(NodeParts parts) {
                         .setLowMark(end.lowMark())
                         .setEnd(end.end())
                         .setPassEnd(end.passEnd())
+                        .setStart(end.start())
                         .setCleanMark(end.marks().clean())
                         .setCommonMark(end.marks().common())
                         .setDueMark(end.marks().due())
