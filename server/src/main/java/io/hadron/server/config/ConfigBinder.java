@@ -40,6 +40,7 @@ final class ConfigBinder {
                             : all(
                                     items(given),
                                     entry -> bind(list.entry(), (Given.Settings) entry));
+            case SettingKey.TextMap _ -> given == null ? Map.of() : ((Given.Pairs) given).texts();
             case SettingKey.Value value -> {
                 Given chosen =
                         given == null

@@ -80,6 +80,9 @@ public final class ConfigReference {
     private static Optional<Row> row(SettingKey key) {
         return switch (key) {
             case SettingKey.Group _ -> Optional.empty();
+            case SettingKey.TextMap(String name, String doc) ->
+                    Optional.of(
+                            new Row(name, "map; YAML in the variable", "", doc, key.variable()));
             case SettingKey.GroupList(String name, SettingKey.Group entry) ->
                     Optional.of(
                             new Row(

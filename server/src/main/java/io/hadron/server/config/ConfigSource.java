@@ -45,12 +45,16 @@ final class ConfigSource {
         return values;
     }
 
-    /** Returns the value of a variable. Only a list of maps is written in YAML. */
+    /** Returns the value of a variable. Only maps, and lists of them, are written in YAML. */
     Given readVariable(SettingKey key, String text) {
         Given.Origin origin = new Given.Origin(label, 0);
         if (key instanceof SettingKey.GroupList list) {
             YamlNode root = document(text);
             return new Given.Items(root == null ? List.of() : entries(list, root), origin);
+        }
+        if (key instanceof SettingKey.TextMap) {
+            YamlNode root = document(text);
+            return new Given.Pairs(root == null ? Map.of() : pairs(key, root), origin);
         }
         return new Given.Text(text, origin);
     }
@@ -118,7 +122,10 @@ final class ConfigSource {
         switch (key) {
             case SettingKey.Value value ->
                     value(value, node).ifPresent(given -> values.put(key.name(), given));
-            case SettingKey.Group _, SettingKey.GroupList _ when isNull(node) -> {}
+            case SettingKey.Group _, SettingKey.TextMap _, SettingKey.GroupList _
+                    when isNull(node) -> {}
+            case SettingKey.TextMap _ ->
+                    values.put(key.name(), new Given.Pairs(pairs(key, node), origin(node)));
             case SettingKey.Group group -> readGroup(group, node, values);
             case SettingKey.GroupList list ->
                     values.put(key.name(), new Given.Items(entries(list, node), origin(node)));
@@ -140,6 +147,22 @@ final class ConfigSource {
         }
         problem(node, name + " must have one plain value");
         return Optional.empty();
+    }
+
+    private Map<String, String> pairs(SettingKey key, YamlNode node) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        if (!(node instanceof YamlNode.Mapping mapping)) {
+            problem(node, key.name() + " must be a map, such as {key: value}");
+            return pairs;
+        }
+        for (YamlNode.Entry entry : mapping.entries()) {
+            String name = SettingKey.path(key.name(), Quoted.of(entry.key().text()));
+            if (text(name, entry.value()).orElse(null) instanceof Given.Text value
+                    && pairs.put(entry.key().text(), value.text()) != null) {
+                problem(entry.key(), name + " is given twice");
+            }
+        }
+        return pairs;
     }
 
     private List<Given> entries(SettingKey.GroupList key, YamlNode node) {

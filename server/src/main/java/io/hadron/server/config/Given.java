@@ -19,6 +19,8 @@ sealed interface Given {
 
     record Text(String text, Origin origin) implements Given {}
 
+    record Pairs(Map<String, String> texts, Origin origin) implements Given {}
+
     record Items(List<Given> items, Origin origin) implements Given {}
 
     /**

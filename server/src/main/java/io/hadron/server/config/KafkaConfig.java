@@ -2,6 +2,7 @@ package io.hadron.server.config;
 
 import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
+import java.util.Map;
 
 /** The port for clients of Kafka's protocol. */
 public record KafkaConfig(
@@ -33,8 +34,12 @@ public record KafkaConfig(
                         value = "3s",
                         doc =
                                 "How long an empty group waits for further members before it assigns partitions. 0s in server dev.")
-                Duration initialRebalanceDelay) {
+                Duration initialRebalanceDelay,
+        @Section(
+                        "Configs of the topics that Kafka's clients create from now on, such as `{retention.ms: 604800000}`. Set the same on every node.")
+                Map<String, String> topicDefaults) {
     public KafkaConfig {
+        topicDefaults = Map.copyOf(topicDefaults);
         Checks.port("kafka.port", port);
         Checks.port("kafka.advertisedPort", advertisedPort);
         if (!advertisedHost.isEmpty()) {

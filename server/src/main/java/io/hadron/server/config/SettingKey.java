@@ -5,6 +5,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,9 @@ sealed interface SettingKey {
     /** A section: a record, with a key for each component. */
     record Group(String name, Class<?> type, String doc, List<SettingKey> keys)
             implements SettingKey {}
+
+    /** A map of texts with any keys; empty by default. */
+    record TextMap(String name, String doc) implements SettingKey {}
 
     /** A list of records; empty by default. */
     record GroupList(String name, Group entry) implements SettingKey {}
@@ -44,7 +48,7 @@ sealed interface SettingKey {
     default Stream<SettingKey> tree() {
         List<SettingKey> below =
                 switch (this) {
-                    case Value _ -> List.of();
+                    case Value _, TextMap _ -> List.of();
                     case Group group -> group.keys();
                     case GroupList list -> List.of(list.entry());
                 };
@@ -67,6 +71,9 @@ sealed interface SettingKey {
             return new Value(name, type, isList, setting);
         }
         String doc = component.getAnnotation(Section.class).value();
+        if (type == Map.class) {
+            return new TextMap(name, doc);
+        }
         return isList ? new GroupList(name, group(name + "[]", type, doc)) : group(name, type, doc);
     }
 
