@@ -87,6 +87,8 @@ public record Finding(
         LAG_WITHOUT_MEMBERS,
         DEAD_LETTERS,
         OLD_TRANSACTION,
+        TWO_REPLICAS,
+        IGNORED_CONFIG,
         EXPIRING_CERTIFICATE;
 
         @Override

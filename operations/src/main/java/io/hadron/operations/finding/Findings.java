@@ -94,6 +94,11 @@ public final class Findings {
         checks.put(
                 "Quotas",
                 deadline.begin(() -> QuotaFindings.of(admin.get("Namespace", namespace, ""))));
+        checks.put(
+                "Streams",
+                deadline.begin(() ->
+                        StreamFindings.of(
+                                ClientTools.of(admin).causes().hazardousStreams(namespace))));
         checks.put("Mirrors", deadline.begin(() -> MirrorFindings.of(admin, namespace)));
         checks.put("Workers", deadline.begin(() -> WorkFindings.ofWorkers(letters, namespace)));
         // It ends earlier, so that late connectors do not hide the findings of the others.

@@ -11,6 +11,7 @@ import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.SystemDocuments;
+import io.hadron.core.fields.StreamHazard;
 import io.hadron.core.model.BuiltInRoles;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
@@ -270,7 +271,11 @@ final class SchemaAnswers {
 
     private static boolean isListed(SchemaObject object, GetRequest request) {
         return switch (object) {
-            case SchemaObject.StreamInfo stream -> isListed(stream.name(), request);
+            case SchemaObject.StreamInfo stream ->
+                    isListed(stream.name(), request)
+                            && !(request.getHazardous()
+                                    && StreamHazard.of(stream.spec(), stream.meta().labels())
+                                            .isEmpty());
             case SchemaObject.GroupInfo group -> isListed(group.name(), request);
             // Only on request: released programs expect every other kind to have a namespace.
             case SchemaObject _ ->

@@ -2,11 +2,14 @@ package io.hadron.client.internal.admin;
 
 import io.hadron.client.Problem;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.OlderNodeTexts;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ChangeResponse;
+import io.hadron.proto.wire.GetRequest;
+import io.hadron.proto.wire.GetResponse;
 import io.hadron.proto.wire.SecurityRequest;
 import io.hadron.proto.wire.SecurityResponse;
 import java.util.List;
@@ -36,6 +39,19 @@ public final class CauseCalls {
     /** Lists the groups of a namespace; empty = of all. */
     public SurveyedGroups groups(String namespace) {
         return new GroupCalls(lane).surveyed(namespace);
+    }
+
+    /** Lists the streams of a namespace that may need a finding; empty = of all. */
+    public List<ObjectInfo> hazardousStreams(String namespace) {
+        GetRequest request =
+                GetRequest.newBuilder()
+                        .setKind("Stream")
+                        .setNamespace(namespace)
+                        .setHazardous(true)
+                        .build();
+        return calls.call(Method.GET, request, GetResponse.parser()).getObjectsList().stream()
+                .map(FromWire::object)
+                .toList();
     }
 
     public List<NodeWarnings> warnings() {

@@ -59,6 +59,7 @@ public final class Consequences {
         }
         new KeyedGrowth(state, backlogs, problems, this::warn).check(plan);
         IssuerWarnings.check(plan, this::warn);
+        StreamWarnings.check(plan, this::warn);
         PipelineHazards hazards = PipelineHazards.of(state, plan);
         problems.addAll(hazards.problems());
         hazards.warnings().forEach(warning -> warn(warning.object(), warning.text()));
