@@ -18,7 +18,7 @@ record VersionAnswers(Routes routes) implements Handler<ApiVersionsRequest> {
     static final short LATEST = 4;
 
     /** Clients adopt features only from a higher epoch: raise it when a feature changes. */
-    private static final long FEATURES_EPOCH = 1;
+    private static final long FEATURES_EPOCH = 2;
 
     @Override
     public void handle(Exchange<ApiVersionsRequest> exchange) {

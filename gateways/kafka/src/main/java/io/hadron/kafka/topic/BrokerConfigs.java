@@ -1,13 +1,14 @@
 package io.hadron.kafka.topic;
 
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.model.Labels;
-import io.hadron.core.model.StreamSpec;
 import io.hadron.server.config.KafkaConfig;
 import io.hadron.server.kafka.KafkaHost;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.jspecify.annotations.Nullable;
 
@@ -23,33 +24,35 @@ final class BrokerConfigs {
         return ServerTopicConfigSynonyms.TOPIC_CONFIG_SYNONYMS.get(topicConfig);
     }
 
-    static SortedMap<String, String> defaults(KafkaHost host, MetadataView view) {
-        StreamSpec spec = TopicCreation.of(host.config()).defaultSpec(view);
+    private static SortedMap<String, String> renamed(Map<String, String> topicConfigs) {
         SortedMap<String, String> values = new TreeMap<>();
-        new TopicConfigs(spec, Labels.NONE)
-                .defaults()
-                .forEach((name, value) -> {
-                    String synonym = synonym(name);
-                    if (synonym != null) {
-                        values.put(synonym, value);
-                    }
-                });
-        values.put("default.replication.factor", Integer.toString(spec.replicas()));
+        topicConfigs.forEach((name, value) -> {
+            String synonym = synonym(name);
+            if (synonym != null) {
+                values.put(synonym, value);
+            }
+        });
+        return values;
+    }
+
+    static SortedMap<String, String> defaults(KafkaHost host, MetadataView view) {
+        TopicConfigs topic = TopicCreation.of(host.config()).blank(view, -1, -1);
+        SortedMap<String, String> values = renamed(topic.defaults());
+        values.put("default.replication.factor", Integer.toString(topic.factor()));
         values.put("log.retention.hours", "-1");
         values.put("delete.topic.enable", "true");
         values.put("log.cleaner.enable", "true");
         return values;
     }
 
-    static SortedMap<String, String> settings(KafkaHost host) {
+    static SortedMap<String, String> settings(KafkaHost host, SecurityProtocol protocol) {
         KafkaConfig kafka = host.config().kafka();
-        SortedMap<String, String> values = new TreeMap<>();
+        TopicCreation creation = TopicCreation.of(host.config());
+        SortedMap<String, String> values = renamed(creation.inherited());
         values.put("broker.id", host.self().toString());
         values.put("node.id", host.self().toString());
         values.put("auto.create.topics.enable", Boolean.toString(kafka.autoCreate()));
-        values.put(
-                "num.partitions",
-                Integer.toString(TopicCreation.of(host.config()).defaults().partitions()));
+        values.put("num.partitions", Integer.toString(creation.defaults().partitions()));
         values.put(
                 "transaction.max.timeout.ms",
                 Long.toString(kafka.maxTransactionTimeout().toMillis()));
@@ -59,6 +62,11 @@ final class BrokerConfigs {
                 "group.initial.rebalance.delay.ms",
                 Long.toString(kafka.initialRebalanceDelay().toMillis()));
         Node self = Brokers.find(host.metadata(), host.self());
+        if (self != null) {
+            values.put(
+                    "advertised.listeners",
+                    protocol + "://" + Utils.formatAddress(self.host(), self.port()));
+        }
         if (self != null && self.hasRack()) {
             values.put("broker.rack", self.rack());
         }

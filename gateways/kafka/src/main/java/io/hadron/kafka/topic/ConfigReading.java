@@ -30,6 +30,7 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import org.apache.kafka.common.requests.ListConfigResourcesResponse;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** Answers DescribeConfigs and ListConfigResources. Blocks. */
 record ConfigReading(KafkaHost host) {
@@ -41,10 +42,12 @@ record ConfigReading(KafkaHost host) {
     /** The configs of one resource, with the source of the explicit ones. */
     private record Values(
             Map<String, String> defaults,
+            Map<String, String> inherited,
             Map<String, String> explicit,
             ConfigSource source,
             Map<String, ConfigDef.ConfigKey> keys) {
-        static final Values NONE = new Values(Map.of(), Map.of(), ConfigSource.UNKNOWN, Map.of());
+        static final Values NONE =
+                new Values(Map.of(), Map.of(), Map.of(), ConfigSource.UNKNOWN, Map.of());
     }
 
     void describe(Exchange<DescribeConfigsRequest> exchange) throws InterruptedException {
@@ -64,8 +67,9 @@ record ConfigReading(KafkaHost host) {
                             .setResourceType(resource.resourceType())
                             .setResourceName(resource.resourceName());
             try {
-                Values values = values(catalog, resource);
+                Values values = values(catalog, resource, exchange.context().securityProtocol);
                 Set<String> names = new TreeSet<>(values.defaults().keySet());
+                names.addAll(values.inherited().keySet());
                 names.addAll(values.explicit().keySet());
                 if (resource.configurationKeys() != null
                         && !resource.configurationKeys().isEmpty()) {
@@ -81,14 +85,15 @@ record ConfigReading(KafkaHost host) {
         exchange.answer(new DescribeConfigsResponse(response));
     }
 
-    private Values values(Catalog catalog, DescribeConfigsResource resource)
+    private Values values(
+            Catalog catalog, DescribeConfigsResource resource, SecurityProtocol protocol)
             throws InterruptedException {
         String name = resource.resourceName();
         return switch (ConfigResource.Type.forId(resource.resourceType())) {
             case TOPIC -> topic(catalog, name);
             case GROUP -> group(catalog, name);
             // The empty name asks for the configs that were set for all brokers.
-            case BROKER -> name.isEmpty() ? Values.NONE : broker(catalog.view(), name);
+            case BROKER -> name.isEmpty() ? Values.NONE : broker(catalog.view(), name, protocol);
             case BROKER_LOGGER, CLIENT_METRICS -> Values.NONE;
             case UNKNOWN ->
                     throw new InvalidRequestException(
@@ -96,7 +101,7 @@ record ConfigReading(KafkaHost host) {
         };
     }
 
-    private static Values topic(Catalog catalog, String name) throws InterruptedException {
+    private Values topic(Catalog catalog, String name) throws InterruptedException {
         Refusals.require(
                 catalog,
                 OPERATION,
@@ -108,9 +113,14 @@ record ConfigReading(KafkaHost host) {
         if (Topics.find(catalog.view(), name) == null && !catalog.catchUpOnce()) {
             throw Errors.REQUEST_TIMED_OUT.exception("the cluster controller has no leader");
         }
-        TopicConfigs configs = TopicConfigs.of(Topics.existing(catalog.view(), name));
+        TopicConfigs configs =
+                TopicConfigs.of(
+                        catalog.view(),
+                        Topics.existing(catalog.view(), name),
+                        host.config().limits().recordBytes());
         return new Values(
                 configs.defaults(),
+                configs.inherited(),
                 configs.explicit(),
                 ConfigSource.TOPIC_CONFIG,
                 TopicConfigs.KEYS.keys());
@@ -128,19 +138,21 @@ record ConfigReading(KafkaHost host) {
         MetadataView view = catalog.view();
         return new Values(
                 GroupConfigs.defaults(),
+                Map.of(),
                 GroupConfigs.of(view, name).explicit(GroupConfigs.find(view, name)),
                 ConfigSource.GROUP_CONFIG,
                 GroupConfigs.KEYS.keys());
     }
 
-    private Values broker(MetadataView view, String name) {
+    private Values broker(MetadataView view, String name, SecurityProtocol protocol) {
         if (!name.equals(host.self().toString())) {
             throw new InvalidRequestException(
                     "this is broker " + host.self() + ", not " + Names.quoted(name));
         }
         return new Values(
                 BrokerConfigs.defaults(host, view),
-                BrokerConfigs.settings(host),
+                Map.of(),
+                BrokerConfigs.settings(host, protocol),
                 ConfigSource.STATIC_BROKER_CONFIG,
                 Map.of());
     }
@@ -148,14 +160,23 @@ record ConfigReading(KafkaHost host) {
     private static DescribeConfigsResourceResult entry(
             String name, Values values, DescribeConfigsRequestData request) {
         String explicit = values.explicit().get(name);
+        String inherited = values.inherited().get(name);
         String fallback = values.defaults().get(name);
         ConfigDef.ConfigKey key = values.keys().get(name);
-        ConfigSource source = explicit == null ? ConfigSource.DEFAULT_CONFIG : values.source();
+        ConfigSource source =
+                explicit != null
+                        ? values.source()
+                        : inherited != null
+                                ? ConfigSource.STATIC_BROKER_CONFIG
+                                : ConfigSource.DEFAULT_CONFIG;
         ConfigType type = key == null ? ConfigType.STRING : ConfigType.valueOf(key.type.name());
         var entry =
                 new DescribeConfigsResourceResult()
                         .setName(name)
-                        .setValue(explicit == null ? fallback : explicit)
+                        .setValue(
+                                explicit != null
+                                        ? explicit
+                                        : inherited != null ? inherited : fallback)
                         .setConfigSource(source.id())
                         .setReadOnly(key == null)
                         .setConfigType(type.id())
@@ -168,6 +189,9 @@ record ConfigReading(KafkaHost host) {
         }
         String synonym =
                 values.source() == ConfigSource.TOPIC_CONFIG ? BrokerConfigs.synonym(name) : name;
+        if (request.includeSynonyms() && inherited != null && synonym != null) {
+            entry.synonyms().add(synonym(synonym, inherited, ConfigSource.STATIC_BROKER_CONFIG));
+        }
         if (request.includeSynonyms() && fallback != null && synonym != null) {
             entry.synonyms().add(synonym(synonym, fallback, ConfigSource.DEFAULT_CONFIG));
         }

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers AlterConfigs and IncrementalAlterConfigs. Blocks. */
 record ConfigWriting(long largestRecord) {
+    private static final String READ_ONLY =
+            "only topics and groups can be configured; a node reads its settings when it starts";
+
     private record Result(ConfigChange change, ObjectEdit edit) {}
 
     void replace(Exchange<AlterConfigsRequest> exchange) throws InterruptedException {
@@ -142,9 +145,14 @@ record ConfigWriting(long largestRecord) {
                                     catalog,
                                     operation,
                                     SchemaEditor.needsToConfigure(catalog.view(), name));
-            case BROKER, BROKER_LOGGER, CLIENT_METRICS, UNKNOWN ->
-                    ObjectEdit.invalid(
-                            "only topics and groups can be configured; a node reads its settings when it starts");
+            // Kafka's tool ends each reassignment by removing the brokers' throttles.
+            case BROKER ->
+                    ObjectEdit.ofTopic(Errors.INVALID_REQUEST, _ -> null)
+                            .invalidIf(
+                                    change.steps().stream()
+                                            .anyMatch(step -> step.operation() != OpType.DELETE),
+                                    READ_ONLY);
+            case BROKER_LOGGER, CLIENT_METRICS, UNKNOWN -> ObjectEdit.invalid(READ_ONLY);
         };
     }
 
@@ -154,7 +162,9 @@ record ConfigWriting(long largestRecord) {
         }
         StreamInfo stream = Topics.existing(view, change.resource());
         return ObjectEdit.put(
-                TopicConfigs.of(stream).changed(change, largestRecord).document(stream.name()));
+                TopicConfigs.of(view, stream, largestRecord)
+                        .changed(change)
+                        .document(stream.name()));
     }
 
     /** Checks the configs, and changes the native group if there is one. */

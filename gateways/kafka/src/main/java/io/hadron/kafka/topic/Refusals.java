@@ -5,6 +5,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.Catalog;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -56,6 +57,32 @@ public final class Refusals {
                     default -> Errors.POLICY_VIOLATION;
                 };
         return error(error, problem.getMessage() + "; " + problem.getAdvice());
+    }
+
+    /**
+     * As {@link #require}, but returns the refusal. It has no message, since each partition repeats
+     * it.
+     */
+    static ApiError onTopic(Catalog catalog, String operation, Right right, String topic)
+            throws InterruptedException {
+        try {
+            require(
+                    catalog,
+                    operation,
+                    Topics.needs(right, topic),
+                    Errors.TOPIC_AUTHORIZATION_FAILED);
+            return ApiError.NONE;
+        } catch (ApiException e) {
+            return new ApiError(Errors.forException(e), null);
+        }
+    }
+
+    static void requireClusterView(Catalog catalog) throws InterruptedException {
+        require(
+                catalog,
+                "STATUS",
+                Needs.cluster(Right.CLUSTER_VIEW),
+                Errors.CLUSTER_AUTHORIZATION_FAILED);
     }
 
     public static ApiError of(ApiException refusal) {

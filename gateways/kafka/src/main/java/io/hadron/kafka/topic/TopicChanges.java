@@ -2,6 +2,8 @@ package io.hadron.kafka.topic;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -17,11 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
-import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
@@ -82,16 +83,23 @@ final class TopicChanges {
         }
         // Some clients send an empty list for "no assignment".
         if (topic.assignments() != null && !topic.assignments().isEmpty()) {
-            throw topic.assignments().size() == topic.count() - present
-                    ? manualAssignment()
-                    : new InvalidReplicaAssignmentException(
-                            "the assignments do not match the new partitions");
+            int factor =
+                    Assignments.factor(
+                            topic.assignments().stream()
+                                    .map(CreatePartitionsAssignment::brokerIds)
+                                    .toList());
+            if (topic.assignments().size() != topic.count() - present
+                    || factor != Topics.factor(stream)) {
+                throw new InvalidReplicaAssignmentException(
+                        "the assignments do not match the new partitions, or the replication factor");
+            }
         }
         return ObjectEdit.put(
-                new TopicConfigs(
-                                withPartitions(stream.spec(), topic.count()),
-                                stream.meta().labels())
-                        .document(stream.name()));
+                new DesiredObject(
+                        stream.name(),
+                        stream.meta().labels(),
+                        withPartitions(stream.spec(), topic.count()),
+                        Origin.NONE));
     }
 
     static StreamSpec withPartitions(StreamSpec spec, int count) {
@@ -100,11 +108,6 @@ final class TopicChanges {
                     "a topic has 1 to " + StreamSpec.MAX_PARTITIONS + " partitions");
         }
         return spec.withPartitions(count);
-    }
-
-    static ApiException manualAssignment() {
-        return new PolicyViolationException(
-                "the cluster places and moves replicas by itself; leave out the assignment");
     }
 
     static void delete(Exchange<DeleteTopicsRequest> exchange) throws InterruptedException {

@@ -1,9 +1,14 @@
 package io.hadron.kafka.topic;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.placement.Placement;
 import io.hadron.core.cluster.planner.StreamDefaults;
+import io.hadron.core.fields.TopicLabels;
+import io.hadron.core.fields.TopicMapping;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
@@ -11,13 +16,16 @@ import io.hadron.kafka.api.Exchange;
 import io.hadron.server.api.AdminOperations;
 import io.hadron.server.api.Catalog;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.config.ConfigException;
+import io.hadron.server.config.ConfigProblem;
 import io.hadron.server.config.ServerConfig;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -33,7 +41,7 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 
 /** Answers CreateTopics, and creates the topics that a Metadata request names. Blocks. */
-record TopicCreation(long largestRecord, StreamDefaults defaults) {
+record TopicCreation(long largestRecord, StreamDefaults defaults, Map<String, String> inherited) {
     /** Bounds the memory of an answer, which lists all configs of each topic. */
     static final int MAX_TOPICS = 10_000;
 
@@ -51,12 +59,39 @@ record TopicCreation(long largestRecord, StreamDefaults defaults) {
                 config.limits().recordBytes(),
                 new StreamDefaults(
                         own == 1 ? config.cluster().defaultPartitions() : own,
-                        config.cluster().defaultReplicas()));
+                        config.cluster().defaultReplicas()),
+                checked(config.kafka().topicDefaults()));
     }
 
-    /** Returns the spec of a topic for which a client has chosen nothing, with one partition. */
-    StreamSpec defaultSpec(MetadataView view) {
-        return StreamSpec.standard().withReplicas(defaults.replicasIn(view));
+    private static Map<String, String> checked(Map<String, String> settings) {
+        try {
+            Map<String, String> configs = new TreeMap<>();
+            settings.forEach(
+                    (name, value) -> configs.put(name, TopicConfigs.KEYS.checked(name, value)));
+            TopicConfigs.refuseUnsupported(configs);
+            return configs;
+        } catch (InvalidConfigurationException e) {
+            throw new ConfigException(
+                    List.of(
+                            new ConfigProblem(
+                                    "kafka.topicDefaults", 0, String.valueOf(e.getMessage()))));
+        }
+    }
+
+    /** Returns a new topic before its configs are applied. A count of -1 stands for its default. */
+    TopicConfigs blank(MetadataView view, int partitions, int factor) {
+        StreamSpec spec =
+                TopicChanges.withPartitions(
+                                StreamSpec.standard(),
+                                partitions == -1 ? defaults.partitions() : partitions)
+                        .withOffsets(
+                                view.featureLevel() < FeatureLevel.FROM_KAFKA
+                                        ? null
+                                        : OffsetKind.DENSE);
+        Labels labels = new Labels(new TopicLabels(Map.of(), inherited).labels());
+        return new TopicConfigs(spec, labels, new TopicMapping(largestRecord, view.featureLevel()))
+                .withFactor(
+                        factor == -1 ? defaults.replicasIn(view) : factor, Placement.usable(view));
     }
 
     void handle(Exchange<CreateTopicsRequest> exchange) throws InterruptedException {
@@ -132,28 +167,11 @@ record TopicCreation(long largestRecord, StreamDefaults defaults) {
                         configs.put(
                                 config.name(),
                                 TopicConfigs.KEYS.checked(config.name(), config.value())));
-        int partitions = topic.numPartitions();
-        int replicas = topic.replicationFactor();
-        if (!topic.assignments().isEmpty()) {
-            throw partitions == -1 && replicas == -1
-                    ? TopicChanges.manualAssignment()
-                    : new InvalidRequestException(
-                            "an assignment needs -1 for partitions and replicas");
-        }
-        StreamSpec spec = defaultSpec(view);
-        if (replicas != -1) {
-            if (replicas < 1 || replicas > StreamSpec.MAX_REPLICAS) {
-                throw new InvalidReplicationFactorException(
-                        "the replication factor must be 1 to "
-                                + StreamSpec.MAX_REPLICAS
-                                + ", or -1 for the default");
-            }
-            spec = spec.withReplicas(replicas);
-        }
-        spec =
-                TopicChanges.withPartitions(
-                        spec, partitions == -1 ? defaults.partitions() : partitions);
-        return new TopicConfigs(spec, Labels.NONE).with(configs, largestRecord);
+        TopicConfigs blank =
+                topic.assignments().isEmpty()
+                        ? blank(view, topic.numPartitions(), topic.replicationFactor())
+                        : blank(view, topic.assignments().size(), Assignments.factor(topic));
+        return blank.with(configs);
     }
 
     private CreatableTopicResult result(MetadataView view, CreatableTopic topic, ApiError error) {
@@ -166,15 +184,20 @@ record TopicCreation(long largestRecord, StreamDefaults defaults) {
             return result;
         }
         StreamInfo stream = Topics.find(view, topic.name());
-        TopicConfigs configs = stream == null ? wanted(view, topic) : TopicConfigs.of(stream);
+        TopicConfigs configs =
+                stream == null ? wanted(view, topic) : TopicConfigs.of(view, stream, largestRecord);
         Map<String, String> explicit = configs.explicit();
         Map<String, String> all = configs.defaults();
+        Map<String, String> ofBroker = configs.inherited();
+        all.putAll(ofBroker);
         all.putAll(explicit);
         all.forEach((name, value) -> {
             ConfigSource source =
                     explicit.containsKey(name)
                             ? ConfigSource.TOPIC_CONFIG
-                            : ConfigSource.DEFAULT_CONFIG;
+                            : ofBroker.containsKey(name)
+                                    ? ConfigSource.STATIC_BROKER_CONFIG
+                                    : ConfigSource.DEFAULT_CONFIG;
             result.configs()
                     .add(
                             new CreatableTopicConfigs()
@@ -184,6 +207,6 @@ record TopicCreation(long largestRecord, StreamDefaults defaults) {
         });
         return result.setTopicId(stream == null ? Uuid.ZERO_UUID : Topics.id(view, stream))
                 .setNumPartitions(configs.spec().partitions())
-                .setReplicationFactor((short) configs.spec().replicas());
+                .setReplicationFactor((short) configs.factor());
     }
 }

@@ -10,14 +10,16 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Catalog;
-import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
@@ -56,10 +58,11 @@ final class TopicMetadata {
     }
 
     List<MetadataResponseTopic> all() {
-        return Topics.all(view)
-                .filter(stream -> catalog.allows(Needs.object(Right.VIEW, stream.ref())))
-                .map(this::describe)
-                .toList();
+        return visible().map(this::describe).toList();
+    }
+
+    Stream<StreamInfo> visible() {
+        return Topics.visible(catalog, view);
     }
 
     /** Asks the cluster controller if a topic or a right is missing. */
@@ -143,16 +146,32 @@ final class TopicMetadata {
                 .setTopicId(Topics.id(view, stream))
                 .setPartitions(
                         view.controlGroupsOf(ControlGroupKind.SPC, stream.id()).stream()
-                                .map(this::describe)
+                                .map(group -> describe(stream, group))
                                 .toList());
     }
 
-    private MetadataResponsePartition describe(ControlGroup group) {
+    /**
+     * Lists the leader first, where tools expect the preferred one. A topic with the factor 2 hides
+     * a healthy follower, so that tools see a missing one before they stop the next node.
+     */
+    private List<NodeId> shown(StreamInfo stream, ControlGroup group) {
+        NodeId leader = Dormancy.contact(view, group);
+        List<NodeId> replicas = new ArrayList<>(group.replicas());
+        boolean hides = Topics.factor(stream) < stream.spec().replicas() && replicas.size() > 2;
+        replicas.remove(leader);
+        if (hides) {
+            replicas.sort(Comparator.comparing(node -> view.isUp(node) && group.counts(node)));
+        }
+        replicas.addFirst(leader);
+        return hides ? replicas.subList(0, 2) : replicas;
+    }
+
+    private MetadataResponsePartition describe(StreamInfo stream, ControlGroup group) {
         MetadataResponsePartition partition =
                 new MetadataResponsePartition()
                         .setPartitionIndex(group.partition())
                         .setLeaderEpoch(Topics.leaderEpoch(group.term()));
-        for (NodeId replica : group.replicas()) {
+        for (NodeId replica : shown(stream, group)) {
             // Clients of version 0 look up every replica among the brokers.
             if (version == 0 && !brokers.containsKey(replica.value())) {
                 partition.setErrorCode(Errors.REPLICA_NOT_AVAILABLE.code());

@@ -1,6 +1,7 @@
 package io.hadron.kafka.topic;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.fields.TopicReplicas;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.KafkaNames;
@@ -9,6 +10,7 @@ import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.server.api.Catalog;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds streams by the names and ids of topics. The streams of the broker and of connectors are
- * never found. No method blocks or checks a right.
+ * never found. No public method blocks or checks a right.
  *
  * <p>Another node may just have created a topic. Call {@code Catalog.catchUp} and look again before
  * you answer that a topic is unknown.
@@ -78,7 +80,15 @@ public final class Topics {
 
     /** Returns true if the cleanup policy has {@code compact}, and lacks {@code delete}. */
     public static boolean isCompactOnly(StreamInfo stream) {
-        return TopicConfigs.of(stream).isCompactOnly();
+        return TopicConfigs.isCompactOnly(stream.spec(), stream.meta().labels());
+    }
+
+    static int factor(StreamInfo stream) {
+        return TopicReplicas.factor(stream.spec(), stream.meta().labels());
+    }
+
+    static Stream<StreamInfo> visible(Catalog catalog, MetadataView view) {
+        return all(view).filter(stream -> catalog.allows(Needs.object(Right.VIEW, stream.ref())));
     }
 
     static StreamInfo existing(MetadataView view, String topic) {

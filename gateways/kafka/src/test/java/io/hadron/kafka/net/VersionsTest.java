@@ -28,7 +28,7 @@ class VersionsTest {
             ApiVersionsResponseData answer = client.call(request(), version);
             assertThat(answer.errorCode()).isZero();
             assertThat(answer.apiKeys().find(ApiKeys.SASL_HANDSHAKE.id).minVersion()).isZero();
-            assertThat(answer.apiKeys().find(ApiKeys.CREATE_ACLS.id)).isNull();
+            assertThat(answer.apiKeys().find(ApiKeys.CREATE_DELEGATION_TOKEN.id)).isNull();
         }
     }
 

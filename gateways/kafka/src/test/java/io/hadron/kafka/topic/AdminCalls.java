@@ -2,6 +2,7 @@ package io.hadron.kafka.topic;
 
 import io.hadron.kafka.fixture.RawClient;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +13,14 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -59,6 +65,44 @@ public record AdminCalls(Admin admin) {
     Errors grow(String name, int partitions) {
         return errorOf(
                 admin.createPartitions(Map.of(name, NewPartitions.increaseTo(partitions))).all());
+    }
+
+    /** Assigns the same brokers to the first partitions. Without brokers, it cancels. */
+    Errors assign(String name, int partitions, Integer... brokers) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
+        for (int index = 0; index < partitions; index++) {
+            moves.put(
+                    new TopicPartition(name, index),
+                    Optional.of(List.of(brokers))
+                            .filter(ids -> !ids.isEmpty())
+                            .map(NewPartitionReassignment::new));
+        }
+        return errorOf(admin.alterPartitionReassignments(moves).all());
+    }
+
+    Errors elect(String name, int partition) {
+        var one = new TopicPartition(name, partition);
+        return get(admin.electLeaders(ElectionType.PREFERRED, Set.of(one)).partitions())
+                .values()
+                .iterator()
+                .next()
+                .map(Errors::forException)
+                .orElse(Errors.NONE);
+    }
+
+    List<TopicPartitionInfo> partitions(String name) {
+        return get(admin.describeTopics(List.of(name)).allTopicNames())
+                .values()
+                .iterator()
+                .next()
+                .partitions();
+    }
+
+    Map<String, LogDirDescription> directories(int broker) {
+        return get(admin.describeLogDirs(List.of(broker)).allDescriptions())
+                .values()
+                .iterator()
+                .next();
     }
 
     public Errors set(ConfigResource resource, String name, String value) {

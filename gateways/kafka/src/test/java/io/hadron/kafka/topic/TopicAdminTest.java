@@ -78,8 +78,8 @@ class TopicAdminTest {
                         Errors.INVALID_PARTITIONS,
                         new NewTopic(name + "b", 1, (short) 2),
                         Errors.INVALID_REPLICATION_FACTOR,
-                        new NewTopic(name + "c", Map.of(0, List.of(1))),
-                        Errors.POLICY_VIOLATION,
+                        new NewTopic(name + "c", Map.of(0, List.of(1, 1))),
+                        Errors.INVALID_REPLICA_ASSIGNMENT,
                         new NewTopic(name + "d", 1, (short) 1)
                                 .configs(Map.of("retention.ms", "x".repeat(32_767))),
                         Errors.INVALID_CONFIG);
@@ -189,14 +189,14 @@ class TopicAdminTest {
             assertThat(answer.errorCounts()).containsOnlyKeys(Errors.NONE);
         }
         assertThat(document())
-                .contains("red", "partitions: 2", "compact: true", "kafka/flush.ms")
-                .doesNotContain("2d");
+                .contains("red", "partitions: 2", "wasCompacted: true", "kafka/flush.ms")
+                .doesNotContain("2d", "compact: true");
         assertThat(calls.config(topic(name), "flush.ms").source())
                 .isEqualTo(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
         assertThat(calls.config(topic(name), "retention.ms").isDefault()).isTrue();
-        assertThat(calls.set(topic(name), "cleanup.policy", "delete"))
-                .isEqualTo(Errors.INVALID_CONFIG);
-        assertThat(calls.grow(name, 3)).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(calls.set(topic(name), "cleanup.policy", "compact")).isEqualTo(Errors.NONE);
+        assertThat(calls.grow(name, 3)).isEqualTo(Errors.NONE);
+        assertThat(document()).contains("wasCompacted: true").doesNotContain("dense");
     }
 
     private String document() {
@@ -225,7 +225,7 @@ class TopicAdminTest {
                         ConfigResource.Type.BROKER,
                         Integer.toString(get(admin.describeCluster().controller()).id()));
         assertThat(calls.config(broker, "default.replication.factor").value()).isEqualTo("1");
-        assertThat(calls.config(broker, "message.max.bytes").value()).isEqualTo("1048576");
+        assertThat(calls.config(broker, "message.max.bytes").value()).isEqualTo("1048588");
         assertThat(calls.set(broker, "num.partitions", "2")).isEqualTo(Errors.INVALID_REQUEST);
     }
 

@@ -3,11 +3,22 @@ package io.hadron.kafka.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.fields.CopiedTopic;
+import io.hadron.core.fields.StreamHazard;
+import io.hadron.core.fields.TopicLabels;
+import io.hadron.core.fields.TopicMapping;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
@@ -16,7 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicConfigsTest {
     private static final long LARGEST = 8 << 20;
-    private static final TopicConfigs PLAIN = new TopicConfigs(StreamSpec.standard(), Labels.NONE);
+    private static final TopicMapping MAPPING = new TopicMapping(LARGEST, FeatureLevel.NEWEST);
+    private static final TopicConfigs PLAIN =
+            new TopicConfigs(StreamSpec.standard(), Labels.NONE, MAPPING);
 
     @ParameterizedTest
     @ValueSource(
@@ -37,7 +50,7 @@ class TopicConfigsTest {
     void configsComeBackAsTheyWereSet(String text) {
         TopicConfigs configs = change(PLAIN, OpType.SET, text);
         assertThat(configs.explicit()).isEqualTo(pairs(text));
-        assertThat(configs.with(configs.explicit(), LARGEST)).isEqualTo(configs);
+        assertThat(configs.with(configs.explicit())).isEqualTo(configs);
     }
 
     @Test
@@ -48,16 +61,122 @@ class TopicConfigsTest {
     }
 
     @Test
-    void valuesOutsideTheRangeAreShownAsTheyApply() {
+    void valuesOutsideTheRangeAreShownUntilADocumentChangesThem() {
+        String asked = "retention.ms=0 retention.bytes=1 max.message.bytes=2147483647";
+        TopicConfigs configs = change(PLAIN, OpType.SET, asked);
+        assertThat(configs.explicit()).isEqualTo(pairs(asked));
+        assertThat(configs.spec().retention())
+                .isEqualTo(new Retention(Retention.MIN_TIME, Retention.MIN_SIZE));
+        assertThat(configs.spec().maxRecordSize().bytes()).isEqualTo(LARGEST);
+
+        StreamSpec edited =
+                configs.spec()
+                        .withRetention(new Retention(Duration.ofMinutes(1), Retention.MIN_SIZE));
+        assertThat(new TopicConfigs(edited, configs.labels(), MAPPING).explicit())
+                .containsEntry("retention.ms", "60000")
+                .containsEntry("retention.bytes", "1");
+    }
+
+    @Test
+    void anyConfigsComeBackOverAnyDefaultsAndLeaveTheFieldsOfDocumentsAlone() {
+        Random random = new Random(17);
+        for (int round = 0; round < 2_000; round++) {
+            var inherited = new Labels(new TopicLabels(Map.of(), drawn(random)).labels());
+            Map<String, String> asked = drawn(random);
+            TopicConfigs configs =
+                    new TopicConfigs(StreamSpec.standard(), inherited, MAPPING)
+                            .with(drawn(random))
+                            .with(asked);
+            assertThat(configs.explicit()).as("over %s", inherited).isEqualTo(asked);
+
+            StreamSpec edited = PLAIN.with(drawn(random)).spec();
+            StreamSpec after =
+                    change(
+                                    new TopicConfigs(edited, configs.labels(), MAPPING),
+                                    OpType.SET,
+                                    "flush.ms=1")
+                            .spec();
+            assertThat(after.retention())
+                    .as("with %s", configs.labels())
+                    .isEqualTo(edited.retention());
+            assertThat(after.maxRecordSize()).isEqualTo(edited.maxRecordSize());
+        }
+    }
+
+    private static Map<String, String> drawn(Random random) {
+        Map<String, String> configs = new TreeMap<>();
+        List<String> values =
+                List.of(
+                        "-1",
+                        "0",
+                        "100",
+                        "1000",
+                        "60000",
+                        "600000",
+                        "1048576",
+                        "1048588",
+                        "86400000",
+                        Long.toString(Long.MAX_VALUE),
+                        "",
+                        "compact",
+                        "delete",
+                        "delete,compact",
+                        "CreateTime",
+                        "LogAppendTime");
+        Stream.concat(TopicMapping.DEFAULTS.keySet().stream(), Stream.of(TopicMapping.DIFFERENCE))
+                .forEach(name -> {
+                    String value =
+                            values.get(
+                                    name.equals(TopicMapping.POLICY)
+                                            ? random.nextInt(10, 15)
+                                            : random.nextInt(values.size()));
+                    if (TopicConfigs.KEYS.accepts(name, value)) {
+                        configs.put(name, value);
+                    }
+                });
+        return TopicMapping.hasConflictingLags(configs) ? drawn(random) : configs;
+    }
+
+    @Test
+    void anOlderClusterGetsNoNewField() {
+        var old =
+                new TopicConfigs(StreamSpec.standard(), Labels.NONE, new TopicMapping(LARGEST, 16));
+        TopicConfigs limited = change(old, OpType.SET, "message.timestamp.after.max.ms=5");
+        assertThat(limited.spec()).isEqualTo(old.spec());
+        assertThat(limited.explicit()).containsOnlyKeys("message.timestamp.after.max.ms");
+        assertThatThrownBy(() -> change(old, OpType.SET, "message.timestamp.type=LogAppendTime"))
+                .hasMessageContaining("cluster upgrade");
+        var reset = new ConfigChange((byte) 2, "t", List.of(), true);
         assertThat(
-                        change(
-                                        PLAIN,
-                                        OpType.SET,
-                                        "retention.ms=0 retention.bytes=1 max.message.bytes=2147483647")
-                                .explicit())
-                .isEqualTo(
-                        pairs(
-                                "retention.ms=1000 retention.bytes=1048576 max.message.bytes=8388608"));
+                        change(old, OpType.SET, "cleanup.policy=compact")
+                                .changed(reset)
+                                .spec()
+                                .retention())
+                .isEqualTo(Retention.COMPACTED);
+
+        var raised = new TopicConfigs(limited.spec(), limited.labels(), MAPPING);
+        assertThat(StreamHazard.of(raised.spec(), raised.labels()))
+                .containsExactly(StreamHazard.TIMESTAMP_LABELS);
+        assertThat(raised.with(raised.explicit()).spec().timestamps().future()).hasMillis(5);
+    }
+
+    @Test
+    void aCopiedTopicKeepsTheDefaultsOfItsBroker() {
+        Map<String, String> source = TopicConfigs.KEYS.defaults();
+        assertThat(CopiedTopic.of(source, Set.of(), 3, 3, LARGEST).differences()).isEmpty();
+
+        Map<String, String> own =
+                pairs(
+                        "retention.bytes=5 min.insync.replicas=3 segment.ms=7 max.message.bytes=9000000");
+        source.putAll(own);
+        CopiedTopic copy = CopiedTopic.of(source, own.keySet(), 2, 3, LARGEST);
+        var shown = new TopicConfigs(copy.spec(), copy.labels(), MAPPING);
+        assertThat(shown.explicit()).isEqualTo(own);
+        assertThat(List.of(shown.factor(), copy.spec().replicas())).containsExactly(2, 3);
+        assertThat(shown.with(Map.of()).spec().retention().time()).hasDays(7);
+        assertThat(copy.differences())
+                .map(CopiedTopic.Difference::config)
+                .containsExactlyElementsOf(own.keySet());
     }
 
     @Test
@@ -65,7 +184,7 @@ class TopicConfigsTest {
         TopicConfigs compact =
                 change(PLAIN, OpType.SET, "cleanup.policy=compact retention.ms=5000");
         assertThat(compact.spec().retention()).isEqualTo(Retention.COMPACTED);
-        assertThat(compact.isCompactOnly()).isTrue();
+        assertThat(TopicConfigs.isCompactOnly(compact.spec(), compact.labels())).isTrue();
         TopicConfigs both = change(compact, OpType.APPEND, "cleanup.policy=delete");
         assertThat(both.spec().retention().time()).hasSeconds(5);
         assertThat(change(both, OpType.SUBTRACT, "cleanup.policy=delete")).isEqualTo(compact);
@@ -88,7 +207,8 @@ class TopicConfigsTest {
                         StreamSpec.standard(),
                         new Labels(
                                 pairs(
-                                        "kafka/cleanup.policy=compact kafka/retention.ms=1000 kafka/retention.bytes=x team=a")));
+                                        "kafka/cleanup.policy=compact kafka/retention.ms=1000 kafka/retention.bytes=x team=a")),
+                        MAPPING);
         TopicConfigs changed = change(labelled, OpType.SET, "flush.ms=1");
         assertThat(changed.spec()).isEqualTo(StreamSpec.standard());
         assertThat(changed.labels().values()).containsEntry("team", "a");
@@ -101,7 +221,6 @@ class TopicConfigsTest {
                 "retention.ms=x",
                 "retention.ms=-2",
                 "cleanup.policy=zip",
-                "message.timestamp.type=LogAppendTime",
                 "remote.storage.enable=true",
                 "min.compaction.lag.ms=9000 max.compaction.lag.ms=8000"
             })
@@ -115,7 +234,7 @@ class TopicConfigsTest {
                 pairs(text).entrySet().stream()
                         .map(it -> new ConfigChange.Step(it.getKey(), operation, it.getValue()))
                         .toList();
-        return configs.changed(new ConfigChange((byte) 2, "t", steps, false), LARGEST);
+        return configs.changed(new ConfigChange((byte) 2, "t", steps, false));
     }
 
     private static SortedMap<String, String> pairs(String text) {

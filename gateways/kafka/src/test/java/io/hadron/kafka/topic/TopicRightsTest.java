@@ -15,12 +15,18 @@ import io.hadron.kafka.fixture.RawClient;
 import io.hadron.kafka.fixture.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicCollection;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
@@ -50,6 +56,7 @@ class TopicRightsTest {
                                         calls.create(other),
                                         calls.delete(other),
                                         calls.grow(other, 1),
+                                        calls.assign(other, 1, 1),
                                         calls.set(topic(other), "flush.ms", "1")))
                         .containsOnly(Errors.TOPIC_AUTHORIZATION_FAILED);
             }
@@ -57,11 +64,34 @@ class TopicRightsTest {
                 assertThat(
                                 List.of(
                                         Errors.forCode(metadata(client, other).errorCode()),
+                                        calls.elect(other, 0),
+                                        errorOf(
+                                                admin.describeTopics(List.of(other))
+                                                        .allTopicNames()),
+                                        errorOf(
+                                                admin.listPartitionReassignments(
+                                                                Set.of(
+                                                                        new TopicPartition(
+                                                                                other, 0)))
+                                                        .reassignments()),
                                         errorOf(
                                                 admin.describeConfigs(List.of(topic(other)))
                                                         .all())))
                         .containsOnly(Errors.TOPIC_AUTHORIZATION_FAILED);
             }
+            assertThat(
+                            List.of(
+                                    errorOf(admin.describeLogDirs(List.of(1)).allDescriptions()),
+                                    errorOf(admin.describeMetadataQuorum().quorumInfo())))
+                    .containsOnly(Errors.CLUSTER_AUTHORIZATION_FAILED);
+            DescribeTopicPartitionsResponseData page =
+                    client.call(new DescribeTopicPartitionsRequestData(), 0);
+            assertThat(page.topics().stream().map(it -> it.name())).containsOnly(name, read);
+            ElectLeadersResponseData elected =
+                    client.call(new ElectLeadersRequestData().setTopicPartitions(null), 2);
+            assertThat(elected.replicaElectionResults())
+                    .map(it -> it.topic())
+                    .containsOnly(name, read);
             Uuid id = metadata(root, hidden).topicId();
             assertThat(metadata(client, new MetadataRequestTopic().setTopicId(id)).name()).isNull();
             assertThatThrownBy(() ->
@@ -84,6 +114,21 @@ class TopicRightsTest {
         awaitAudit("DELETE", "Stream/default/" + name);
         awaitAudit("GROUP_CONFIGURE", "earliest");
         awaitAudit("DELETE", "FORBIDDEN");
+    }
+
+    @Test
+    void aDirectoryListsOnlyTheCallersTopics() {
+        String read = node.newTopic(1);
+        node.newTopic(1);
+        node.apply(
+                "{kind: Role, metadata: {name: %s}, spec: {cluster: view, allow: [{namespace: default, consume: [%s]}]}}"
+                        .formatted(name, read));
+        try (Admin admin = Admin.create(node.clientConfig(node.token(name, name)))) {
+            AdminCalls calls = new AdminCalls(admin);
+            assertThat(calls.directories(1).values().iterator().next().replicaInfos().keySet())
+                    .map(TopicPartition::topic)
+                    .hasSameElementsAs(calls.names());
+        }
     }
 
     private void awaitAudit(String method, String detail) {
