@@ -63,6 +63,7 @@ final class LogSearch {
     long retentionOffset(StoredLog log, RetentionPolicy policy, long notBeyond)
             throws RocksDBException {
         LogBounds bounds = log.bounds();
+        ThinnedPart thinned = log.publishedThinned;
         long keep = bounds.lowMark();
         if (bounds.isEmpty() || notBeyond <= keep) {
             return keep;
@@ -73,7 +74,12 @@ final class LogSearch {
         try (LogCursor cursor =
                 LogCursor.ofPositions(engine, log.group, bounds.lowMark(), bounds.end())) {
             long surplus = bounds.sizeBytes() - policy.maxBytes();
-            if (surplus > 0 && cursor.seek(bounds.lowMark())) {
+            boolean exceeds = surplus > 0 && cursor.seek(bounds.lowMark());
+            if (exceeds && thinned != null && cursor.position() <= thinned.to()) {
+                long from = ThinnedSearch.keptFrom(log, thinned, bounds, cursor, policy.maxBytes());
+                // A replacement in between has made the log smaller. The next search sees that.
+                keep = thinned.equals(log.publishedThinned) ? Math.max(keep, from) : keep;
+            } else if (exceeds) {
                 long mustGo = cursor.position() - cursor.readHead() + surplus;
                 long base =
                         firstWhere(

@@ -17,6 +17,11 @@ final class StoredLog {
     /** While true, the database may lack batches that the published bounds still include. */
     volatile boolean shrinking;
 
+    /** The {@link #thinned} of the last commit. */
+    volatile @Nullable ThinnedPart publishedThinned;
+
+    volatile ThinnedSearch.@Nullable Measured measured;
+
     // The following fields belong to the writer thread.
     long lowMark;
     long end;
@@ -85,6 +90,7 @@ final class StoredLog {
     }
 
     void publish() {
+        publishedThinned = thinned;
         published = new LogBounds(lowMark, end, sizeBytes());
     }
 

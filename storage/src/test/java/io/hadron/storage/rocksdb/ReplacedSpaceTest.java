@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.storage.Batches;
 import io.hadron.storage.LogBounds;
+import io.hadron.storage.RetentionPolicy;
 import io.hadron.storage.StoreOp;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,23 @@ class ReplacedSpaceTest {
             assertThat(Fixture.problems(store, 1)).isEmpty();
         }
         assertThat(fixture.faults).isEmpty();
+    }
+
+    @Test
+    void aLimitOfSizeCountsTheBytesThatAreLeft() throws Exception {
+        Fixture fixture = new Fixture(dir.resolve("data"));
+        try (RocksStore store = fixture.create()) {
+            fixture.append(store, 1, BATCHES, 939);
+            // Ten batches of 1,000 bytes stay, and all others shrink to 71 bytes.
+            replace(fixture, store, List.of(Batches.of(10, BATCHES - 10, 10, 0, new Random(1))));
+            RetentionPolicy limit = RetentionPolicy.bySize(6_071);
+            assertThat(store.retentionOffset(1, limit, BATCHES)).isEqualTo(4);
+
+            fixture.write(store, new StoreOp.TrimPrefix(1, 4));
+            assertThat(store.retentionOffset(1, limit, BATCHES)).isEqualTo(4);
+            fixture.append(store, 1, 2, 939);
+            assertThat(store.retentionOffset(1, limit, BATCHES)).isEqualTo(6);
+        }
     }
 
     private static void replace(Fixture fixture, RocksStore store, List<ByteBuffer> batches)
