@@ -74,7 +74,7 @@ public final class Cleaner {
      */
     public void check(StreamController partition) {
         partition.shard().checkThread();
-        if (!partition.spec().retention().compact() || !partition.compaction().isActive()) {
+        if (!partition.spec().isEverCompacted() || !partition.compaction().isActive()) {
             return;
         }
         Replica replica =

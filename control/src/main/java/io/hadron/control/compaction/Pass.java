@@ -169,7 +169,7 @@ final class Pass {
     }
 
     private void write(List<ByteBuffer> batches, long freed, long[] purged) {
-        if (!replica.compaction.isActive()) {
+        if (!replica.compaction.allows(plan)) {
             end(() -> {});
             return;
         }

@@ -21,6 +21,7 @@ final class Sweep {
     private final Replacements result;
     private final LongStream.Builder purged = LongStream.builder();
     private long records;
+    private long lastTombstone;
     private long firstPurgeable = Long.MAX_VALUE;
 
     Sweep(
@@ -107,6 +108,7 @@ final class Sweep {
             }
         }
         records++;
+        lastTombstone = record.hasKey() && !record.hasValue() ? record.offset() : Long.MAX_VALUE;
         return true;
     }
 
@@ -125,6 +127,7 @@ final class Sweep {
                 before.bytes() + result.bytes(),
                 before.records() + records,
                 Math.min(before.firstPurgeable(), firstPurgeable),
-                before.cutShort());
+                before.cutShort(),
+                records == 0 ? before.lastTombstone() : lastTombstone);
     }
 }

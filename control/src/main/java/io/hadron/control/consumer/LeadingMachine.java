@@ -189,7 +189,7 @@ final class LeadingMachine {
 
     /** Counts the tombstones that a group has missed, before its head passes their offsets. */
     void countTombstones(ObjectId group) {
-        if (partition.spec().retention().compact() && partition.compaction().countsTombstones()) {
+        if (partition.spec().isEverCompacted() && partition.compaction().countsTombstones()) {
             Compaction compaction = partition.compaction();
             step(
                     new ConsumerInput.CountTombstones(

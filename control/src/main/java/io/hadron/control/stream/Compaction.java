@@ -54,12 +54,21 @@ public final class Compaction implements LogCleaning.Listener {
         log.cleaning().listen(this);
     }
 
-    /** Whether the stream is compacted, and this copy is fit for a pass. */
+    /** Whether the stream is or was compacted, and this copy is fit for a pass. */
     public boolean isActive() {
-        return partition.spec().retention().compact()
+        return partition.spec().isEverCompacted()
                 && !closed
                 && log.gaveUp() == null
                 && !log.isRepairing();
+    }
+
+    private boolean isOn() {
+        return partition.spec().retention().compact();
+    }
+
+    /** Whether a pass may go on. Compaction may have been turned off since it began. */
+    public boolean allows(PassPlan plan) {
+        return isActive() && (isOn() || !plan.removesRecords());
     }
 
     /** Whether the log was closed, or replaced by a copy with other marks. Thread-safe. */
@@ -91,13 +100,21 @@ public final class Compaction implements LogCleaning.Listener {
         failure = why;
     }
 
-    /** Lets time pass, and moves the marks. */
+    /**
+     * Lets time pass, and moves the marks. With compaction off they stand still, but new replicas
+     * learn them.
+     */
     public void tick() {
-        ControlGroup led = ledGroup();
-        if (led != null) {
-            confirm(led);
+        if (partition.post().metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
+            machine.keepLastRecord();
         }
-        machine.tick(log.committedEnd(), partition.spec().retention(), clock.millis());
+        ControlGroup led = ledGroup();
+        if (isOn()) {
+            if (led != null) {
+                confirm(led);
+            }
+            machine.tick(log.committedEnd(), partition.spec().retention(), clock.millis());
+        }
         if (led != null) {
             offer(led);
         }
@@ -211,9 +228,10 @@ public final class Compaction implements LogCleaning.Listener {
     /** Returns the pass that is due, or null. */
     public @Nullable PassPlan plan(long leastDirtyBytes) {
         // Below the floor, the outcomes of transactions are unknown. A trim will follow.
-        return isActive() && partition.intents().floor() <= log.lowMark()
-                ? machine.plan(extent(), leastDirtyBytes)
-                : null;
+        if (!isActive() || partition.intents().floor() > log.lowMark()) {
+            return null;
+        }
+        return isOn() ? machine.plan(extent(), leastDirtyBytes) : machine.planCount(extent());
     }
 
     /**
@@ -258,7 +276,7 @@ public final class Compaction implements LogCleaning.Listener {
     }
 
     boolean awaitsPurge() {
-        return isActive() && machine.clean().firstPurgeable() != Long.MAX_VALUE;
+        return isActive() && isOn() && machine.awaitsPurge();
     }
 
     public Marks marks() {
@@ -287,6 +305,6 @@ public final class Compaction implements LogCleaning.Listener {
 
     /** Estimates the size of the log after the clean mark. */
     public long uncleanedBytes() {
-        return machine.uncleanedBytes(extent());
+        return isOn() ? machine.uncleanedBytes(extent()) : 0;
     }
 }

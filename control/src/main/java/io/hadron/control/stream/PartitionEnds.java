@@ -24,8 +24,7 @@ public final class PartitionEnds {
                 .headMap(end)
                 .values()
                 .forEach(intent -> open.add(intent.from(), intent.to()));
-        Compaction compaction =
-                partition.spec().retention().compact() ? partition.compaction() : null;
+        Compaction compaction = partition.spec().isEverCompacted() ? partition.compaction() : null;
         reply.answer(
                 new PartitionEnd(
                         log.term(),

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides when one replica cleans its log and how far, and keeps the replica's {@link Marks}. */
 public final class CompactionMachine {
     private static final byte FORMAT = 1;
+    private static final byte FORMAT_WITH_LAST = 2;
     private static final int FIXED_BYTES = 2 + 7 * Long.BYTES;
 
     /**
@@ -30,6 +31,15 @@ public final class CompactionMachine {
     private CleanPart clean = CleanPart.NONE;
     private long common;
     private long purge;
+    private boolean keepsLast;
+
+    /**
+     * From now on the log's last record stays, even a tombstone: programs load a table until they
+     * see its offset. This changes the stored format.
+     */
+    public void keepLastRecord() {
+        keepsLast = true;
+    }
 
     /** Lets time pass. Records count as arrived when this method first sees them committed. */
     public void tick(long committedEnd, Retention retention, long nowMs) {
@@ -49,8 +59,23 @@ public final class CompactionMachine {
                                 || dirtyBytes(log, from, end)
                                         >= Math.max(
                                                 leastDirtyBytes, clean.bytesFrom(log.lowMark())));
-        return cleans || clean.firstPurgeable() < purgeEnd()
+        boolean seeksLast =
+                keepsLast
+                        && clean.lastTombstone() == CleanPart.UNKNOWN
+                        && clean.firstPurgeable() < due.value();
+        return cleans || seeksLast || clean.firstPurgeable() < purgeEnd()
                 ? new PassPlan(log.lowMark(), from, end, purgeEnd())
+                : null;
+    }
+
+    /**
+     * Returns the pass that is due after compaction was turned off, or null. It removes no record:
+     * a new replica only counts the part that all others had cleaned.
+     */
+    public @Nullable PassPlan planCount(Log log) {
+        long end = Math.min(common, log.stableEnd());
+        return end > Math.max(clean.end(), log.lowMark())
+                ? new PassPlan(log.lowMark(), end, end, 0)
                 : null;
     }
 
@@ -81,7 +106,21 @@ public final class CompactionMachine {
 
     /** The marks that this replica offers as the leader. */
     public Marks offer() {
-        return new Marks(clean.end(), common, Math.min(due.value(), clean.end()), purge);
+        return new Marks(clean.end(), common, Math.min(due.value(), purgeLimit()), purge);
+    }
+
+    private long purgeLimit() {
+        long last =
+                clean.lastTombstone() == CleanPart.UNKNOWN
+                        ? clean.firstPurgeable()
+                        : clean.lastTombstone();
+        return keepsLast ? Math.min(clean.end(), last) : clean.end();
+    }
+
+    /** Whether a tombstone or marker may go as time passes, without a new record. */
+    public boolean awaitsPurge() {
+        boolean knowsLast = keepsLast && clean.lastTombstone() != CleanPart.UNKNOWN;
+        return clean.firstPurgeable() < (knowsLast ? clean.lastTombstone() : Long.MAX_VALUE);
     }
 
     /**
@@ -126,16 +165,20 @@ public final class CompactionMachine {
         ByteBuffer out =
                 ByteBuffer.allocate(
                         FIXED_BYTES
+                                + (keepsLast ? Long.BYTES : 0)
                                 + ripe.bytes()
                                 + overdue.bytes()
                                 + due.bytes()
                                 + tombstones.length);
-        out.put(FORMAT).putLong(common).putLong(purge);
+        out.put(keepsLast ? FORMAT_WITH_LAST : FORMAT).putLong(common).putLong(purge);
         out.putLong(clean.from())
                 .putLong(clean.end())
                 .putLong(clean.bytes())
                 .putLong(clean.records());
         out.putLong(clean.firstPurgeable()).put((byte) (clean.cutShort() ? 1 : 0));
+        if (keepsLast) {
+            out.putLong(clean.lastTombstone());
+        }
         List.of(ripe, overdue, due).forEach(mark -> mark.write(out));
         return out.put(tombstones).array();
     }
@@ -149,7 +192,9 @@ public final class CompactionMachine {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CompactionMachine machine = new CompactionMachine();
         try {
-            if (in.get() != FORMAT) {
+            byte format = in.get();
+            machine.keepsLast = format == FORMAT_WITH_LAST;
+            if (format != FORMAT && !machine.keepsLast) {
                 throw new IllegalArgumentException("unknown format of the marks of compaction");
             }
             machine.common = in.getLong();
@@ -161,7 +206,8 @@ public final class CompactionMachine {
                             in.getLong(),
                             in.getLong(),
                             in.getLong(),
-                            in.get() != 0);
+                            in.get() != 0,
+                            machine.keepsLast ? in.getLong() : CleanPart.UNKNOWN);
             List.of(machine.ripe, machine.overdue, machine.due).forEach(mark -> mark.read(in));
             machine.removed.read(in);
         } catch (BufferUnderflowException e) {

@@ -15,4 +15,9 @@ public record PassPlan(long lowMark, long mapFrom, long end, long purgeEnd) {
     public boolean keeps(long offset, boolean tombstone, long newest) {
         return offset >= newest && !(tombstone && offset < purgeEnd);
     }
+
+    /** Whether the pass may remove a record that readers can see. */
+    public boolean removesRecords() {
+        return mapFrom < end || purgeEnd > 0;
+    }
 }

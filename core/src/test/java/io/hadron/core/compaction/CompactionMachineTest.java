@@ -133,4 +133,36 @@ class CompactionMachineTest {
                                 map.get(-2, 3)))
                 .containsExactly(0L, 99L, 16L, KeyMap.ABSENT, KeyMap.ABSENT);
     }
+
+    @Test
+    void theLastTombstoneHoldsThePurgeMarkAndStartsNoPassAfterARestart() {
+        machine.keepLastRecord();
+        machine.finished(new CleanPart(0, 10, 500, 5, 9, false, 9));
+        CompactionMachine restarted = CompactionMachine.decode(machine.encode());
+        waitForPurge(restarted);
+
+        assertThat(restarted.offer().purge()).isEqualTo(9);
+        assertThat(restarted.plan(new Log(0, 10, 10, 500), 100)).isNull();
+        assertThat(restarted.awaitsPurge()).isFalse();
+    }
+
+    @Test
+    void oldMarksNeedOnePassToFindTheLastRecord() {
+        machine.finished(new CleanPart(0, 10, 500, 5, 7, false));
+        CompactionMachine upgraded = CompactionMachine.decode(machine.encode());
+        upgraded.keepLastRecord();
+        waitForPurge(upgraded);
+        assertThat(upgraded.plan(new Log(0, 10, 10, 500), 100))
+                .isEqualTo(new PassPlan(0, 10, 10, 7));
+
+        upgraded.finished(new CleanPart(0, 10, 500, 5, 7, false, 9));
+        assertThat(upgraded.offer().due()).isEqualTo(9);
+    }
+
+    private static void waitForPurge(CompactionMachine leader) {
+        for (long days = 0; days < 4; days++) {
+            leader.confirmed(leader.offer());
+            leader.tick(10, TIMES, days * 86_400_000);
+        }
+    }
 }

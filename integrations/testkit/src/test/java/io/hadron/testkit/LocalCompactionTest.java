@@ -14,8 +14,8 @@ class LocalCompactionTest extends LocalTest {
         hadron.applyYaml("{kind: Stream, metadata: {name: s}, spec: {retention: {compact: true}}}");
         hadron.publish("s", Event.record("a", "old"));
         hadron.publish("s", Event.record("b", "old"));
-        hadron.publish("s", Event.record("a", "new"));
         hadron.publish("s", Event.tombstone("b"));
+        hadron.publish("s", Event.record("a", "new"));
     }
 
     @Test
@@ -34,5 +34,16 @@ class LocalCompactionTest extends LocalTest {
     void oneLongAdvanceRunsAllPasses() {
         hadron.advance(Duration.ofDays(3_650));
         assertThat(values("s")).containsExactly("new");
+    }
+
+    @Test
+    void theLastRecordStaysUntilAnotherFollows() {
+        hadron.publish("s", Event.tombstone("a"));
+        hadron.advance(Duration.ofDays(30));
+        assertThat(hadron.outputs("s")).extracting(Message::offset).containsExactly(5L);
+
+        hadron.publish("s", Event.record("c", "next"));
+        hadron.advance(Duration.ofDays(3));
+        assertThat(values("s")).containsExactly("next");
     }
 }

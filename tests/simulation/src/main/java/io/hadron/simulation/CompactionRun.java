@@ -85,7 +85,10 @@ public final class CompactionRun {
                         .contains(replica.node());
     }
 
-    /** Names the work that is left. An idle log must come down to one value for each key. */
+    /**
+     * Names the work that is left. An idle log must come down to one value for each key, and its
+     * last record.
+     */
     public List<String> unfinished() {
         ConsumerMachine machine = machine();
         if (machine == null || cluster.audit().published().hasIntents()) {
@@ -102,10 +105,13 @@ public final class CompactionRun {
         for (Cluster.Replica replica : replicas()) {
             Set<String> keys = new HashSet<>();
             if (isMember(replica)) {
-                read(replica).stream()
+                List<SimRecords.Fetched> kept = read(replica);
+                kept.stream()
                         .filter(record ->
                                 !keys.add(SimUpdate.of(record).key())
-                                        || (purges && SimUpdate.of(record).deletes()))
+                                        || (purges
+                                                && SimUpdate.of(record).deletes()
+                                                && !record.equals(kept.getLast())))
                         .findFirst()
                         .ifPresent(record ->
                                 left.add(

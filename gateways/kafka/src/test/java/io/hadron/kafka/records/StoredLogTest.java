@@ -11,12 +11,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
 import io.hadron.client.Transaction;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.kafka.fixture.TestCluster;
+import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchThinner;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.CopiedBatches;
+import io.hadron.proto.batch.RecordView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -162,7 +169,7 @@ class StoredLogTest {
                             keyed(600, "a", "old")));
             topic.append(0, MemoryRecords.withRecords(Compression.NONE, keyed(700, "a", "stays")));
             topic.append(0, MemoryRecords.withRecords(Compression.NONE, keyed(800, "c", null)));
-            until(() -> offsets(topic.fetch(0)).equals(List.of(5L, 7L)));
+            until(() -> offsets(topic.fetch(0)).equals(List.of(5L, 7L, 8L)));
 
             for (long offset = 0; offset < 9; offset++) {
                 assertThat(next(topic.fetch(offset))).isEqualTo(9);
@@ -174,24 +181,32 @@ class StoredLogTest {
                                                 .getFirst()))
                         .isGreaterThan(offset);
             }
-            assertThat(List.of(0L, 501L, 701L, ListOffsetsRequest.MAX_TIMESTAMP))
+            assertThat(List.of(0L, 501L, 701L, 801L, ListOffsetsRequest.MAX_TIMESTAMP))
                     .extracting(time -> topic.list(time).offset())
-                    .containsExactly(5L, 7L, -1L, 7L);
+                    .containsExactly(5L, 7L, 8L, -1L, 8L);
         }
     }
 
     @Test
     void aMarkerStandsForTheRemovedLastRecordOfTheLastBatch() {
-        try (RawTopic topic =
-                RawTopic.create(
-                        NODE, "retention: {compact: true, compactAfter: 1s, tombstoneTime: 1s}")) {
-            topic.append(
-                    0,
+        // Only a cleaner below feature level 17 ends a log in this way.
+        try (RawTopic topic = RawTopic.create(NODE, "mirror: {restore: test}");
+                BatchCodec codec = new BatchCodec()) {
+            MemoryRecords whole =
                     MemoryRecords.withRecords(
+                            1L,
                             Compression.lz4().build(),
                             keyed(1, "a", "stays"),
-                            keyed(2, "b", null)));
-            until(() -> offsets(topic.fetch(0)).equals(List.of(1L)));
+                            keyed(2, "b", null));
+            var log = CopiedBatches.leadIn(1);
+            log.add(
+                    Objects.requireNonNull(
+                            new BatchThinner(codec, 1 << 20)
+                                    .thin(BatchView.of(whole.buffer(), 0), RecordView::hasValue)));
+            var copies = ClientTools.of(NODE.hadron().admin()).copies();
+            copies.importer(topic.name(), copies.stream(topic.name()).join().id(), 0)
+                    .append(log)
+                    .join();
 
             var last = Batches.batches(topic.fetch(1)).getLast();
             assertThat(last.isControlBatch()).isTrue();

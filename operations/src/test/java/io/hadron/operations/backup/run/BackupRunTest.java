@@ -288,15 +288,13 @@ class BackupRunTest {
         rig.publish("stays");
         rig.point();
         long tombstone = rig.publish(Event.tombstone("gone"));
+        rig.publish("stays"); // the last record is never removed
+
         await().atMost(rig.timeout())
                 .until(() -> {
                     try (Reader reader = node.client.reader(rig.name).open()) {
-                        long last = -1;
-                        while (!reader.caughtUp()) {
-                            Message message = reader.poll(Duration.ofMillis(100));
-                            last = message == null ? last : message.offset();
-                        }
-                        return last == tombstone - 1;
+                        Message first = reader.poll(rig.timeout());
+                        return first != null && first.offset() > tombstone;
                     }
                 });
         assertThat(rig.keys(rig.point())).containsExactly("stays");

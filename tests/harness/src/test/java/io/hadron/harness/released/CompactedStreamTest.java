@@ -56,8 +56,10 @@ class CompactedStreamTest {
             try (HadronClient client = cluster.contact().builder().connect()) {
                 List<String> kept = fill(client, KEPT, "1d");
                 List<String> purged = fill(client, PURGED, "1s");
-                // Without its tombstones, the log ends with offsets that have no record.
+                String last = purged.removeLast();
                 assertThat(purged.removeIf(line -> line.endsWith("=null"))).isTrue();
+                purged.add(last); // the last record stays, although it is a tombstone
+
                 await().atMost(PATIENCE)
                         .until(() -> isClean(client, KEPT) && isClean(client, PURGED));
 
@@ -136,7 +138,7 @@ class CompactedStreamTest {
                         .getFirst();
         var marks = Objects.requireNonNull(partition.compaction());
         return partition.committedEnd()
-                == (stream.equals(PURGED) ? marks.tombstonesRemovedTo() : marks.compactedTo());
+                == (stream.equals(PURGED) ? marks.tombstonesRemovedTo() + 1 : marks.compactedTo());
     }
 
     private List<String> readWithReleasedClient(String url) throws Exception {

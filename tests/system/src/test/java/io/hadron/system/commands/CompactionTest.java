@@ -116,7 +116,7 @@ class CompactionTest {
             assertThat(table(client)).isEqualTo(Map.of("sku-8", "4.20"));
         }
         assertThat(NODE.run("peek", "prices", "--last", "9", "-o", "table").out())
-                .isEqualTo("default/prices/0/3  sku-8  4.20\n");
+                .isEqualTo("default/prices/0/4  sku-8  4.20\n");
         assertThat(NODE.run("describe", "Stream/prices", "-o", "table").out())
                 .contains("COMPACTED TO");
     }
@@ -199,6 +199,7 @@ class CompactionTest {
         ok(run("sub s --group slow --count 3"));
         ok(run("pub s --key a --delete"));
         ok(run("pub s --key b --delete"));
+        ok(run("pub s --key c 2"));
         awaitClean(stream);
         ok(run("sub s --group unused --count 1"));
 
