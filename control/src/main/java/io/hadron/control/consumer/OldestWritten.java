@@ -5,7 +5,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
-import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.BatchTimes;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class OldestWritten {
                     }
                     StoredBatch first = found.batches().getFirst();
                     boolean empty = BatchRecords.count(first) == 0;
-                    long written = BatchView.of(first.payload().bytes(), 0).baseTimestamp();
+                    long written = BatchTimes.writtenMs(BatchRecords.view(first));
                     found.batches().forEach(batch -> batch.payload().release());
                     if (empty && first.lastOffset() + 1 < partition.log().committedEnd()) {
                         read(group, from, first.lastOffset() + 1, then);

@@ -92,7 +92,7 @@ final class Events {
         if (truncated) {
             bytes =
                     BatchBuilder.single(
-                            record.timestamp(),
+                            Math.max(0, record.timestamp()),
                             key == null
                                     ? null
                                     : Arrays.copyOf(key, Math.min(key.length, KEPT_KEY_BYTES)),

@@ -105,7 +105,8 @@ final class TimeSearch {
         if (batch.recordCount() == 0) {
             return batch.nextOffset();
         }
-        if (batch.lastOffsetDelta() == 0 || batch.isLogAppendTime()) {
+        // Records without a timestamp count by their arrival.
+        if (batch.lastOffsetDelta() == 0 || batch.isLogAppendTime() || batch.baseTimestamp() < 0) {
             return from;
         }
         try (BatchCodec codec = new BatchCodec()) {

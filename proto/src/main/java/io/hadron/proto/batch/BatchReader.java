@@ -154,7 +154,8 @@ public final class BatchReader {
 
     private void read(long offset, long timestampDelta, int recordEnd) {
         boolean appended = appendTime != RecordBatchLayout.NO_TIMESTAMP;
-        record.moveTo(records, offset, appended ? appendTime : baseTimestamp + timestampDelta);
+        long given = baseTimestamp + timestampDelta;
+        record.moveTo(records, offset, appended ? appendTime : given, given);
         int keyBytes = readSize(recordEnd);
         int keyAt = (int) input.position();
         input.skip(Math.max(keyBytes, 0));

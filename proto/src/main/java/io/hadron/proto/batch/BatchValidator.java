@@ -26,6 +26,7 @@ public final class BatchValidator {
     private final RecordInput input = new RecordInput();
     private int previousDelta;
     private boolean delays;
+    private long oldest;
 
     public BatchValidator(BatchCodec codec, BatchLimits limits, BatchOrigin origin) {
         this.codec = codec;
@@ -46,6 +47,11 @@ public final class BatchValidator {
      */
     public BatchOutcome validateAll(ByteBuffer buffer, int position) {
         return validate(buffer, position, false);
+    }
+
+    /** Returns the lowest timestamp in the last valid batch, or -1 if no record has one. */
+    public long oldestTimestamp() {
+        return oldest == Long.MAX_VALUE ? RecordBatchLayout.NO_TIMESTAMP : oldest;
     }
 
     private BatchOutcome validate(ByteBuffer buffer, int position, boolean single) {
@@ -200,8 +206,11 @@ public final class BatchValidator {
         long max = RecordBatchLayout.NO_TIMESTAMP;
         previousDelta = -1;
         delays = false;
+        oldest = Long.MAX_VALUE;
         for (int i = 0; i < count; i++) {
-            max = Math.max(max, checkRecord(i));
+            long timestamp = checkRecord(i);
+            max = Math.max(max, timestamp);
+            oldest = timestamp < 0 ? oldest : Math.min(oldest, timestamp);
         }
         if (!input.atEnd()) {
             throw problem(BatchProblem.RECORD_COUNT, "bytes follow record " + count);
@@ -211,7 +220,9 @@ public final class BatchValidator {
                 && (view.maxTimestamp() != max || view.hasDelays() != delays)) {
             correctHeader(max);
         }
-        boolean fits = isThinned() ? view.maxTimestamp() >= max : view.maxTimestamp() == max;
+        boolean mayBeLater =
+                isThinned() || (origin == BatchOrigin.LOG && BatchTimes.isUndated(max));
+        boolean fits = mayBeLater ? view.maxTimestamp() >= max : view.maxTimestamp() == max;
         if (view.isLogAppendTime() ? view.maxTimestamp() < 0 : !fits) {
             throw problem(
                     BatchProblem.TIMESTAMP,

@@ -17,6 +17,7 @@ public final class RecordView {
     private ByteBuffer buffer = ByteBuffer.allocate(0);
     private long offset;
     private long timestamp;
+    private long producerTimestamp;
     private int keyAt;
     private int keyBytes;
     private int valueAt;
@@ -26,10 +27,11 @@ public final class RecordView {
 
     RecordView() {}
 
-    void moveTo(ByteBuffer buffer, long offset, long timestamp) {
+    void moveTo(ByteBuffer buffer, long offset, long timestamp, long producerTimestamp) {
         this.buffer = buffer;
         this.offset = offset;
         this.timestamp = timestamp;
+        this.producerTimestamp = producerTimestamp;
     }
 
     void setFields(int keyAt, int keyBytes, int valueAt, int valueBytes) {
@@ -51,6 +53,11 @@ public final class RecordView {
     /** Returns the timestamp in milliseconds since 1970, or -1 if there is none. */
     public long timestamp() {
         return timestamp;
+    }
+
+    /** Returns the timestamp that the producer gave, also if the broker's time replaces it. */
+    public long producerTimestamp() {
+        return producerTimestamp;
     }
 
     /** Returns the reader's memory. Callers must not move its position or its limit. */

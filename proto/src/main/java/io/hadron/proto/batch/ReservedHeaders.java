@@ -25,6 +25,14 @@ public final class ReservedHeaders {
     /** The type of a CloudEvent, which triggers match. */
     public static final String TYPE = "ce_type";
 
+    /**
+     * On a record that was sent back: {@code namespace/stream/partition/offset} of its dead letter.
+     */
+    public static final String REDRIVEN_FROM = "hadron-redriven-from";
+
+    /** On a dead letter whose original fits its stream only when it is compressed. */
+    public static final String LETTER_COMPRESSED = "hadron-dl-compressed";
+
     private ReservedHeaders() {}
 
     /**

@@ -42,7 +42,7 @@ public final class ShownValues {
         left -=
                 BatchBuilder.singleRecordBound(
                         key == null ? 0 : key.length, shown == null ? 0 : shown.length, headers);
-        return isFull() ? null : BatchBuilder.single(timestamp, key, shown, headers);
+        return isFull() ? null : BatchBuilder.single(Math.max(0, timestamp), key, shown, headers);
     }
 
     /** Cuts between the characters of UTF-8, so that text stays text. */

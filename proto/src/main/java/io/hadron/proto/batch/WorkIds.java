@@ -46,7 +46,7 @@ public final class WorkIds {
     public static @Nullable UUID read(RecordView record) {
         return record.header(HEADER) == null
                 ? null
-                : read(record.timestamp(), record.key(), record.value(), record.headers());
+                : read(record.producerTimestamp(), record.key(), record.value(), record.headers());
     }
 
     /** As {@link #read(RecordView)}, from the parts of a record. */

@@ -3,8 +3,10 @@ package io.hadron.client.internal.consume;
 import io.hadron.client.Message;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.WorkIds;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ class ReceivedMessage implements Message {
     private final long originId;
     private final long offset;
     private final long timestamp;
+    private final long producerTimestamp;
     private final List<RecordHeader> headers;
 
     // Indexes, since a buffer for each of key and value would double the size of a message.
@@ -44,6 +47,7 @@ class ReceivedMessage implements Message {
         this.originId = originId;
         this.offset = record.offset();
         this.timestamp = record.timestamp();
+        this.producerTimestamp = record.producerTimestamp();
         this.headers = record.headers();
         this.memory = memory;
         this.keyAt = keyAt;
@@ -88,6 +92,12 @@ class ReceivedMessage implements Message {
     @Override
     public final long timestamp() {
         return timestamp;
+    }
+
+    @Override
+    public final String workId() {
+        UUID work = WorkIds.read(producerTimestamp, keyBuffer(), valueBuffer(), headers);
+        return work == null ? recordId() : work.toString();
     }
 
     @Override
