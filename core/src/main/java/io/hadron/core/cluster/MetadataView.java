@@ -43,6 +43,9 @@ public interface MetadataView {
     /** Returns the id of the next object. No object with a lower id will be created. */
     long nextId();
 
+    /** Returns the first producer id that no node has reserved. */
+    long nextProducerId();
+
     /**
      * The cluster's {@link io.hadron.core.model.FeatureLevel}. Nodes write only formats of this
      * level.

@@ -36,6 +36,9 @@ public final class PartitionMachine {
      */
     private static final long CHECKPOINT_BYTES_PER_PRODUCER = 2L << 10;
 
+    /** A producer has given up its requests to a former leader after this time. */
+    private static final long NEW_LEADER_MS = 10 * 60_000;
+
     private static final AppendOutcome MISPLACED =
             new NotAppended(
                     AppendRefusal.PARTITIONS_CHANGED,
@@ -46,6 +49,7 @@ public final class PartitionMachine {
     private final PendingBatches pending;
     private final UncommittedBytes uncommitted = new UncommittedBytes();
     private boolean serving;
+    private long servingSinceMs;
     private boolean diskFull;
     private boolean overQuota;
     private long appendedEnd;
@@ -70,6 +74,10 @@ public final class PartitionMachine {
     public void restore(Collection<ProducerRecord> records, long storedAppliedEnd, long nowMs) {
         Invariant.check(!serving, "restore while serving");
         producers.restore(records);
+        if (storedAppliedEnd > 0) {
+            // A stored table does not tell which producers it has forgotten.
+            producers.setCompleteFrom(Long.MAX_VALUE);
+        }
         producers.renew(nowMs);
         pending.clear();
         uncommitted.clear();
@@ -122,6 +130,7 @@ public final class PartitionMachine {
         pending.runAhead(nowMs);
         producers.renew(nowMs);
         serving = true;
+        servingSinceMs = nowMs;
         appendedEnd = endOffset;
     }
 
@@ -228,6 +237,30 @@ public final class PartitionMachine {
         return appendIfRoom(batch, nextOffset, nowMs);
     }
 
+    /**
+     * Reports the next producer id of the cluster. The first report after an opening counts: all
+     * later producers must begin at sequence 0, until one of them is forgotten.
+     */
+    public void noteNextProducerId(long producerId) {
+        if (producers.completeFrom() == Long.MAX_VALUE) {
+            producers.setCompleteFrom(producerId);
+        }
+    }
+
+    /**
+     * Decides again on a batch that {@link #admit} has refused as {@link
+     * AppendRefusal#UNKNOWN_PRODUCER}. Some of Kafka's clients never recover from that refusal.
+     */
+    public AppendOutcome admitResumed(
+            BatchInfo batch, Resumption resumption, long term, long nextOffset, long nowMs) {
+        Invariant.check(serving && producers.hasGapBefore(batch), "no gap before %s", batch);
+        boolean newLeader = term > 1 && nowMs - servingSinceMs < NEW_LEADER_MS;
+        return producers.judgeResumed(batch, resumption, newLeader, nowMs)
+                        instanceof ProducerTable.Verdict.No no
+                ? new NotAppended(no.reason(), no.detail())
+                : appendIfRoom(batch, nextOffset, nowMs);
+    }
+
     private AppendOutcome appendIfRoom(BatchInfo batch, long nextOffset, long nowMs) {
         if (diskFull) {
             return new NotAppended(
@@ -328,9 +361,7 @@ public final class PartitionMachine {
 
     /** Tells whether the batch would add a client's producer to the table. */
     public boolean addsProducer(BatchInfo batch) {
-        return batch.isIdempotent()
-                && batch.baseSequence() == 0
-                && producers.isNew(batch.producerId());
+        return batch.isIdempotent() && producers.isNew(batch.producerId());
     }
 
     /** Estimates the heap for the producer table. */

@@ -1,5 +1,6 @@
 package io.hadron.core.partition;
 
+import io.hadron.core.model.ProducerEpoch;
 import io.hadron.core.partition.ProducerRecord.Batch;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,11 +50,20 @@ final class ProducerTable {
 
     private static final Verdict NEXT = new Verdict.Next();
 
+    /** Every client repeats its batches after this refusal, and in their order. */
+    private static final Verdict SEND_AGAIN =
+            new Verdict.No(AppendRefusal.NOT_LEADER, "an earlier batch may be missing");
+
     private final LinkedHashMap<Long, ProducerRecord> producers =
             new LinkedHashMap<>(16, 0.75f, true);
     private final PartitionLimits limits;
     private int internal;
     private long batches;
+
+    /**
+     * No producer from this id on was forgotten, or has written to an earlier stream of this name.
+     */
+    private long completeFrom = Long.MAX_VALUE;
 
     ProducerTable(PartitionLimits limits) {
         this.limits = limits;
@@ -91,6 +101,31 @@ final class ProducerTable {
             return batch.baseSequence() == 0 ? NEXT : outOfOrder(batch, 0);
         }
         return judgeSequence(batch, known);
+    }
+
+    long completeFrom() {
+        return completeFrom;
+    }
+
+    void setCompleteFrom(long producerId) {
+        completeFrom = producerId;
+    }
+
+    /**
+     * Decides on a batch of an unknown producer whose sequence is above 0.
+     *
+     * @param newLeader whether an earlier batch may still wait for a former leader
+     */
+    Verdict judgeResumed(BatchInfo batch, Resumption resumption, boolean newLeader, long nowMs) {
+        if (batch.producerId() >= completeFrom && resumption != Resumption.AFTER_INVALID) {
+            return unknown(batch);
+        }
+        return switch (resumption) {
+            case NEVER -> unknown(batch);
+            case BEHIND_REFUSED -> SEND_AGAIN;
+            case FIRST_TRY -> newLeader ? SEND_AGAIN : room(batch, nowMs);
+            case REPEATED, AFTER_INVALID -> room(batch, nowMs);
+        };
     }
 
     /** Tells whether batches of the producer before this one are missing. */
@@ -180,7 +215,7 @@ final class ProducerTable {
             evicted =
                     Objects.requireNonNull(
                             longestIdle(), "the producer table has no producer to evict");
-            remove(evicted.producerId());
+            forget(evicted.producerId());
         }
         var appended =
                 new Batch(batch.baseSequence(), batch.count(), baseOffset, batch.maxTimestampMs());
@@ -239,7 +274,7 @@ final class ProducerTable {
             if (idle == null || nowMs - idle.lastActiveMs() < idleMs) {
                 break;
             }
-            remove(idle.producerId());
+            forget(idle.producerId());
             changes.add(new ProducerChange.Drop(idle.producerId()));
         }
         return changes;
@@ -259,6 +294,13 @@ final class ProducerTable {
         batches += record.batches().size() - (before == null ? 0 : before.batches().size());
         if (before == null && isInternal(record.producerId())) {
             internal++;
+        }
+    }
+
+    private void forget(long producerId) {
+        remove(producerId);
+        if (!ProducerEpoch.isKafka(producerId)) {
+            completeFrom = Math.max(completeFrom, producerId + 1);
         }
     }
 

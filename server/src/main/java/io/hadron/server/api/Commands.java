@@ -7,6 +7,7 @@ import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Outcome;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Sends commands to the cluster controller and waits for their outcomes. On virtual threads. */
@@ -17,10 +18,14 @@ public final class Commands {
         this.sender = sender;
     }
 
+    CompletableFuture<SubmitResult> submit(MetadataCommand command) {
+        return sender.submit(command).toCompletableFuture();
+    }
+
     MetadataOutcome send(MetadataCommand command) throws RequestFailure, InterruptedException {
         SubmitResult result;
         try {
-            result = sender.submit(command).toCompletableFuture().get();
+            result = submit(command).get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     "a command must not fail with an exception", e.getCause());

@@ -48,6 +48,7 @@ final class Handlers {
     final ChangeAnswers changes;
     final GroupAnswers groups;
     final ProducerIds producerIds;
+    private final boolean servesKafka;
     final AuthParts auth;
     final AccessChanges accessChanges;
     final NamespaceUse use;
@@ -108,12 +109,17 @@ final class Handlers {
         this.scheduleOrders =
                 new ScheduleOrders(commands, fresh, watch, changes.start(), schedules);
         this.producerIds = new ProducerIds(commands);
+        this.servesKafka = config.kafka().enabled();
         this.auth = new AuthParts(config, node, metadata);
         this.accessChanges = new AccessChanges(node, metadata, watch, config.security());
         this.use = new NamespaceUse(metadata, partitions.quotas());
     }
 
     AllocateProducerResponse newProducer() throws RequestFailure, InterruptedException {
-        return AllocateProducerResponse.newBuilder().setProducerId(producerIds.next()).build();
+        long id =
+                servesKafka
+                        ? producerIds.nextAfter(metadata.get().schemaVersion())
+                        : producerIds.next();
+        return AllocateProducerResponse.newBuilder().setProducerId(id).build();
     }
 }

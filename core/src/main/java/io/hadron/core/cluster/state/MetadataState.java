@@ -144,6 +144,11 @@ public final class MetadataState implements MetadataView {
     }
 
     @Override
+    public long nextProducerId() {
+        return counters().nextProducerId();
+    }
+
+    @Override
     public long schemaVersion() {
         return tables.counters.schemaVersion();
     }
