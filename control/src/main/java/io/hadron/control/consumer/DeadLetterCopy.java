@@ -4,8 +4,10 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.control.stream.PartitionPlace;
+import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.DeadLetterOrigin;
+import io.hadron.core.model.Timestamps;
+import io.hadron.core.partition.TimestampWindow;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchView;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     id
  */
 record DeadLetterCopy(
-        PartitionPlace place,
+        StreamController partition,
         String group,
         DeadLetterOrigin origin,
         Cut cut,
@@ -94,7 +96,12 @@ record DeadLetterCopy(
         try (BatchCodec codec = new BatchCodec()) {
             RecordView original = source == null ? null : BatchRecords.at(source, origin.offset());
             UUID work = original == null ? null : WorkIds.read(original);
-            List<RecordHeader> headers = headers(original, work);
+            List<RecordHeader> headers = headers(original, work, nowMs);
+            if (original != null
+                    && compression(source) != Compression.NONE
+                    && exceedsStream(original)) {
+                headers.add(text(ReservedHeaders.LETTER_COMPRESSED, "true"));
+            }
             if (original == null) {
                 headers.add(
                         text(
@@ -107,7 +114,7 @@ record DeadLetterCopy(
             ByteBuffer value =
                     original == null || cut.compareTo(Cut.VALUE) >= 0 ? null : original.value();
             long timestamp =
-                    original == null || restamped ? nowMs : Math.max(0, original.timestamp());
+                    original == null || isRestamped(original, nowMs) ? nowMs : original.timestamp();
             if (logOrigin != 0) {
                 WorkIds.stamp(workId(work), timestamp, key, value, headers);
             }
@@ -124,6 +131,24 @@ record DeadLetterCopy(
             ByteBuffer batch = builder.build(producer, compression(source));
             return fitted(payload, batch.remaining(), buffers);
         }
+    }
+
+    private boolean exceedsStream(RecordView original) {
+        long size =
+                BatchBuilder.singleRecordBound(
+                                Math.max(0, original.keySize()),
+                                Math.max(0, original.valueSize()),
+                                original.headers())
+                        - BatchBuilder.singleRecordBound(0, 0, List.of());
+        return size > partition.maxRecordBytes();
+    }
+
+    /** No publisher could send on a letter without a timestamp, or with one of the far future. */
+    private boolean isRestamped(RecordView original, long nowMs) {
+        return restamped
+                || original.timestamp() < 0
+                || !new TimestampWindow(Timestamps.PRODUCER, nowMs, nowMs)
+                        .admits(original.timestamp());
     }
 
     private UUID workId(@Nullable UUID work) {
@@ -161,15 +186,16 @@ record DeadLetterCopy(
         return used == Compression.GZIP || used == Compression.SNAPPY ? Compression.LZ4 : used;
     }
 
-    private List<RecordHeader> headers(@Nullable RecordView original, @Nullable UUID work) {
+    private List<RecordHeader> headers(
+            @Nullable RecordView original, @Nullable UUID work, long nowMs) {
         List<RecordHeader> headers = new ArrayList<>();
         if (original != null && cut == Cut.NOTHING) {
             headers.addAll(original.headers());
             // The delay is over.
             headers.removeIf(header -> header.key().equals(ReservedHeaders.DELIVER_AT));
         }
-        headers.add(text(STREAM, place.name().toString()));
-        headers.add(text(PARTITION, Integer.toString(place.index())));
+        headers.add(text(STREAM, partition.place().name().toString()));
+        headers.add(text(PARTITION, Integer.toString(partition.place().index())));
         headers.add(text(OFFSET, Long.toString(origin.offset())));
         if (logOrigin != 0) {
             headers.add(text(ORIGIN, HexFormat.of().toHexDigits(logOrigin)));
@@ -183,7 +209,7 @@ record DeadLetterCopy(
         if (!origin.reason().isEmpty()) {
             headers.add(text(REASON, origin.reason()));
         }
-        if (original != null && (restamped || hasTimestamp(headers))) {
+        if (original != null && (isRestamped(original, nowMs) || hasTimestamp(headers))) {
             headers.add(text(TIMESTAMP, Long.toString(original.timestamp())));
         }
 

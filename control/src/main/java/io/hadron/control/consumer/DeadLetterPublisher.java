@@ -143,11 +143,11 @@ final class DeadLetterPublisher {
         try {
             batch =
                     new DeadLetterCopy(
-                                    partition.place(),
+                                    partition,
                                     services.groupName().apply(letter.group()),
                                     letter.origin(),
                                     queue.cut(),
-                                    services.route().deletesByAge(letter.target()),
+                                    losesTimestamp(letter),
                                     source == null
                                             ? 0
                                             : partition
@@ -177,6 +177,12 @@ final class DeadLetterPublisher {
                                 TIMEOUT_MS,
                                 new CopyAnswer(letter),
                                 batch::release));
+    }
+
+    private boolean losesTimestamp(PublishDeadLetter letter) {
+        var target = partition.post().metadata().stream(letter.target().stream());
+        return services.route().deletesByAge(letter.target())
+                || (target != null && target.spec().timestamps().broker());
     }
 
     /** Called on any thread. */

@@ -162,10 +162,7 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         refuse(what, CompactedWrites.refusal(output.bytes(), stream.name(), stream.spec()));
         checkSize(what, output, stream.spec().maxRecordSize().bytes(), stream.name().toString());
         String untimely =
-                OutputTimes.problemOf(
-                        output.bytes(),
-                        OutputTimes.retentionMs(stream),
-                        writer.services.clock().wallMs());
+                OutputTimes.problemOf(output.bytes(), stream, writer.services.clock().wallMs());
         if (untimely != null) {
             throw new Refused(ErrorCode.INVALID_TIMESTAMP, what + ": " + untimely);
         }

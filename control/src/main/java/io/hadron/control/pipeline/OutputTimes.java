@@ -1,6 +1,8 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.Timestamps;
+import io.hadron.core.partition.TimestampWindow;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.RecordTime;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -22,9 +24,16 @@ final class OutputTimes {
     }
 
     /** Returns why an output must be refused, or null. */
-    static @Nullable String problemOf(ByteBuffer output, long retentionMs, long nowMs) {
+    static @Nullable String problemOf(
+            ByteBuffer output, SchemaObject.StreamInfo stream, long nowMs) {
+        long retentionMs = retentionMs(stream);
+        Timestamps rules = stream.spec().timestamps();
         BatchView batch = BatchView.of(output.slice(), 0);
-        long timestamp = batch.maxTimestamp();
+        long timestamp = rules.broker() ? nowMs : batch.maxTimestamp();
+        TimestampWindow window = new TimestampWindow(rules, nowMs, nowMs);
+        if (rules.hasLimits() && !window.admits(timestamp)) {
+            return window.problemOf(timestamp);
+        }
         String wrong = RecordTime.problemOf(timestamp);
         if (wrong != null && retentionMs > 0 && nowMs - timestamp > retentionMs) {
             return wrong + ". The stream would delete the record at once";

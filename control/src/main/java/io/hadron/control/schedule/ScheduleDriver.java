@@ -139,6 +139,12 @@ public final class ScheduleDriver {
 
     private ProduceAnswer answer(ScheduleInfo schedule, Timetable.Due due) {
         return new ProduceAnswer() {
+            // A later timestamp would settle a due time that has no event.
+            @Override
+            public boolean hasLeadersTime() {
+                return true;
+            }
+
             @Override
             public void acked(long baseOffset, long term, boolean duplicate) {
                 if (due.skipped() > 0) {

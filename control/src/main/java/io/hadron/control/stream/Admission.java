@@ -2,6 +2,7 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AckResult;
 import io.hadron.core.partition.AckTracker;
@@ -51,6 +52,7 @@ final class Admission {
         this.partition = partition;
         this.machine = machine;
         this.clock = clock;
+        machine.noteNextProducerId(partition.post().metadata().nextProducerId());
     }
 
     void admit(ProduceCall call) {
@@ -91,6 +93,17 @@ final class Admission {
     }
 
     private void admitNow(ProduceCall call) {
+        ProduceCall stamped;
+        try {
+            stamped = ArrivalTimes.stamp(partition, call);
+        } catch (RuntimeException e) {
+            tripped(call, e);
+            return;
+        }
+        admitStamped(stamped);
+    }
+
+    private void admitStamped(ProduceCall call) {
         ReplicaLog log = partition.log();
         PartitionQuota quota = partition.quota();
         Failure overQuota;
@@ -129,6 +142,7 @@ final class Admission {
             case AppendOutcome.Appended appended -> {
                 log.append(call.payload(), call.batch().count(), call.release());
                 onAppend.run();
+                ArrivalTimes.reportNew(partition, call);
                 if (quota != null) {
                     quota.appended(call.batch().sizeBytes());
                 }
@@ -146,6 +160,7 @@ final class Admission {
                 partition.heap().count();
             }
             case AppendOutcome.Duplicate first -> {
+                ArrivalTimes.reportRepeated(partition, call, first.baseOffset());
                 await(call, first.baseOffset(), first.lastOffset(), true);
                 call.release().run();
             }
@@ -213,6 +228,18 @@ final class Admission {
         AppendOutcome outcome =
                 machine.admit(
                         call.batch(), call.isMisplaced(partition.spec()), end, clock.millis());
+        if (outcome instanceof AppendOutcome.NotAppended refused
+                && refused.reason() == AppendRefusal.UNKNOWN_PRODUCER
+                && partition.post().metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
+            machine.noteNextProducerId(partition.post().metadata().nextProducerId());
+            outcome =
+                    machine.admitResumed(
+                            call.batch(),
+                            call.answer().resumption(),
+                            partition.log().term(),
+                            end,
+                            clock.millis());
+        }
         // Outputs and dead letters cannot begin a new sequence, and are not written again.
         if (outcome instanceof AppendOutcome.Duplicate first
                 && !call.answer().followsCommitted()

@@ -1,6 +1,7 @@
 package io.hadron.control.stream;
 
 import io.hadron.core.partition.AppendRefusal;
+import io.hadron.core.partition.Resumption;
 import io.hadron.proto.wire.Failure;
 import org.jspecify.annotations.Nullable;
 
@@ -50,5 +51,21 @@ public interface ProduceAnswer {
      */
     default @Nullable TransactionClaim claim() {
         return null;
+    }
+
+    /** Asked when the partition does not know the producer, and the sequence is above 0. */
+    default Resumption resumption() {
+        return Resumption.NEVER;
+    }
+
+    /**
+     * In a stream with the broker's timestamps: the time of the batch, or of its first copy. The
+     * final answer follows.
+     */
+    default void stamped(long timeMs) {}
+
+    /** Whether the batch has this leader's present time already, which must not change. */
+    default boolean hasLeadersTime() {
+        return false;
     }
 }

@@ -49,6 +49,20 @@ public record ProduceCall(
                 batch, partitions, payload, acks, Math.clamp(left, 1, timeoutMs), answer, release);
     }
 
+    ProduceCall withMaxTimestamp(long timeMs) {
+        BatchInfo stamped =
+                new BatchInfo(
+                        batch.count(),
+                        batch.sizeBytes(),
+                        timeMs,
+                        batch.producerId(),
+                        batch.producerEpoch(),
+                        batch.baseSequence(),
+                        batch.transactional(),
+                        batch.control());
+        return new ProduceCall(stamped, partitions, payload, acks, timeoutMs, answer, release);
+    }
+
     long deadlineNanos(long nowNanos) {
         return nowNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }

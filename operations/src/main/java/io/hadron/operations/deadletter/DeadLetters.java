@@ -3,6 +3,7 @@ package io.hadron.operations.deadletter;
 import io.hadron.client.Message;
 import io.hadron.operations.data.RecordContents;
 import io.hadron.operations.data.RecordPreview;
+import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.WorkIds;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class DeadLetters {
     /**
      * Header of a record that was sent back: the stream, partition and offset of its dead letter.
      */
-    static final String REDRIVEN_FROM = "hadron-redriven-from";
+    static final String REDRIVEN_FROM = ReservedHeaders.REDRIVEN_FROM;
 
     private static final Set<String> OWN =
             Set.of(

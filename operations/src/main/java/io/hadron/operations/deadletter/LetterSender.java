@@ -5,10 +5,12 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
+import io.hadron.client.PublisherOptions;
 import io.hadron.client.Receipt;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.operations.Call;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.WorkIds;
@@ -29,6 +31,7 @@ final class LetterSender implements AutoCloseable {
     private final InstanceReopener reopener;
     private final Allowance allowance;
     private final TreeMap<String, Publisher> publishers = new TreeMap<>();
+    private final TreeMap<String, Publisher> compressors = new TreeMap<>();
     private final TreeMap<String, List<StreamMetadata>> streams = new TreeMap<>();
     private final TreeMap<String, String> goneStreams = new TreeMap<>();
     private final TreeMap<String, RepeatedTriggers> readers = new TreeMap<>();
@@ -161,6 +164,9 @@ final class LetterSender implements AutoCloseable {
                 return receipt;
             }
         }
+        if (letter.header(ReservedHeaders.LETTER_COMPRESSED) != null) {
+            return publishCompressed(publisher, letter, marked);
+        }
         CompletableFuture<Receipt> bare =
                 publisher.publishAsync(
                         marked.withoutHeader(DeadLetters.REDRIVEN_FROM)
@@ -174,6 +180,28 @@ final class LetterSender implements AutoCloseable {
                             + ", and is sent without it");
         }
         return bare;
+    }
+
+    /** Sends the record in a batch of its own, after the letters before it. */
+    private CompletableFuture<Receipt> publishCompressed(
+            Publisher usual, Message letter, Event event) {
+        usual.flush();
+        Publisher compressing =
+                compressors.computeIfAbsent(
+                        usual.stream(),
+                        stream ->
+                                call.client()
+                                        .publisher(
+                                                stream,
+                                                PublisherOptions.defaults()
+                                                        .withCompression(Compression.ZSTD)));
+        // The client looks for this header at the end.
+        CompletableFuture<Receipt> receipt =
+                compressing.publishAsync(
+                        event.withoutHeader(DeadLetters.REDRIVEN_FROM)
+                                .header(DeadLetters.REDRIVEN_FROM, nameOf(letter)));
+        var _ = receipt.handle((_, _) -> true).join();
+        return receipt;
     }
 
     private static boolean isTooLarge(CompletableFuture<Receipt> receipt) {
@@ -206,5 +234,7 @@ final class LetterSender implements AutoCloseable {
     public void close() {
         publishers.values().forEach(Publisher::close);
         publishers.clear();
+        compressors.values().forEach(Publisher::close);
+        compressors.clear();
     }
 }

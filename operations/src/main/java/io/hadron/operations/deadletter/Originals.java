@@ -71,7 +71,9 @@ final class Originals {
             // If the stream was deleted and created again, the offset belongs to another message.
             return found != null
                             && found.offset() == Long.parseLong(offset)
-                            && found.timestamp() == DeadLetters.originalTimestamp(letter)
+                            && (found.timestamp() < 0
+                                    ? "-1".equals(letter.header(DeadLetters.TIMESTAMP))
+                                    : found.timestamp() == DeadLetters.originalTimestamp(letter))
                     ? found
                     : null;
         } catch (NumberFormatException e) {

@@ -1,11 +1,14 @@
 package io.hadron.server.api;
 
 import io.hadron.control.session.Failures;
+import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.CompactedWrites;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.Timestamps;
 import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.partition.TimestampWindow;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchFormatException;
@@ -13,11 +16,13 @@ import io.hadron.proto.batch.BatchLimits;
 import io.hadron.proto.batch.BatchOrigin;
 import io.hadron.proto.batch.BatchOutcome;
 import io.hadron.proto.batch.BatchProblem;
+import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchSummary;
 import io.hadron.proto.batch.BatchValidator;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.CopiedBatches;
+import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.config.LimitsConfig;
 import java.nio.ByteBuffer;
@@ -32,7 +37,11 @@ import org.jspecify.annotations.Nullable;
  * and validators.
  */
 final class BatchChecks {
-    private static final long MAX_AHEAD_MS = 24L * 60 * 60 * 1000;
+    /** Kafka's default of max.message.bytes. */
+    private static final int KAFKAS_BATCH_BYTES = 1_048_588;
+
+    /** Room for the headers that Hadron adds to a record. */
+    private static final int HEADER_ROOM = 64 << 10;
 
     /** Largest overhead of a record's encoding, beyond key, value and headers. */
     private static final int RECORD_OVERHEAD = 64;
@@ -44,10 +53,16 @@ final class BatchChecks {
     /** First id of the broker's own producers, which partitions never forget. */
     private static final long FIRST_INTERNAL_PRODUCER = 1L << 62;
 
+    /**
+     * @param inflates whether a record may fill the bound on decompression
+     */
+    private record Profile(BatchOrigin origin, int recordBytes, boolean inflates) {}
+
+    private static final Profile COPIES = new Profile(BatchOrigin.LOG, Integer.MAX_VALUE, false);
+
     private static final class Tools {
         final BatchCodec codec = new BatchCodec();
-        final Map<Integer, BatchValidator> byRecordLimit = new HashMap<>();
-        final Map<Integer, BatchValidator> foreignByRecordLimit = new HashMap<>();
+        final Map<Profile, BatchValidator> validators = new HashMap<>();
         @Nullable BatchValidator copies;
     }
 
@@ -87,27 +102,94 @@ final class BatchChecks {
      * @param streamRecordBytes the stream's limit for a record; the node's limit applies, too
      */
     BatchInfo check(ByteBuffer bytes, int streamRecordBytes) throws RequestFailure {
-        return check(bytes, streamRecordBytes, BatchOrigin.CLIENT);
+        return check(
+                bytes,
+                new Profile(BatchOrigin.CLIENT, streamRecordBytes, false),
+                Timestamps.PRODUCER);
     }
 
-    BatchInfo check(ByteBuffer bytes, int streamRecordBytes, BatchOrigin origin)
+    /** Checks a batch of Hadron's clients for a stream. */
+    BatchInfo check(ByteBuffer bytes, StreamSpec spec) throws RequestFailure {
+        int limit = spec.maxRecordSize().toInt();
+        try {
+            return check(bytes, new Profile(BatchOrigin.CLIENT, limit, false), spec.timestamps());
+        } catch (RequestFailure e) {
+            if (e.failure().getCode() != ErrorCode.RECORD_TOO_LARGE.number()
+                    || !mayBeRedriven(bytes, limit)) {
+                throw e;
+            }
+            BatchInfo batch =
+                    check(bytes, new Profile(BatchOrigin.CLIENT, limit, true), spec.timestamps());
+            BatchReader records = BatchRecords.open(BatchView.of(bytes, 0));
+            if (records.next() && records.record().header(ReservedHeaders.REDRIVEN_FROM) != null) {
+                return batch;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * A record that came compressed from Kafka's producer returns from its dead letter with another
+     * codec, which may pack it less well.
+     */
+    private boolean mayBeRedriven(ByteBuffer bytes, int limit) {
+        BatchView batch = BatchView.of(bytes, 0);
+        return followsKafka()
+                && batch.recordCount() == 1
+                && batch.compression() != Compression.NONE
+                && batch.sizeBytes() <= 2L * limit + HEADER_ROOM;
+    }
+
+    /**
+     * Checks a batch of Kafka's producers, for which the stream's limit counts the bytes as they
+     * are sent. A spaced stream also takes a larger batch of records within the limit.
+     */
+    BatchInfo checkForeign(ByteBuffer bytes, StreamSpec spec) throws RequestFailure {
+        int limit = spec.maxRecordSize().toInt();
+        int most =
+                Math.min(
+                        node.recordBytes(),
+                        spec.maxRecordSize().equals(StreamSpec.DEFAULT_MAX_RECORD_SIZE)
+                                ? KAFKAS_BATCH_BYTES
+                                : limit);
+        boolean fits = bytes.limit() <= most;
+        if (!fits && spec.isDense()) {
+            throw new RequestFailure(
+                    ErrorCode.BATCH_TOO_LARGE,
+                    "batch of "
+                            + bytes.limit()
+                            + " bytes; the topic's max.message.bytes and this node's limits.maxRecord allow "
+                            + most);
+        }
+        return check(
+                bytes,
+                new Profile(BatchOrigin.FOREIGN, limit, fits && followsKafka()),
+                spec.timestamps());
+    }
+
+    private boolean followsKafka() {
+        return featureLevel.getAsInt() >= FeatureLevel.FROM_KAFKA;
+    }
+
+    private BatchInfo check(ByteBuffer bytes, Profile profile, Timestamps times)
             throws RequestFailure {
         Tools own = tools.get();
         BatchValidator validator =
-                (origin == BatchOrigin.FOREIGN ? own.foreignByRecordLimit : own.byRecordLimit)
-                        .computeIfAbsent(
-                                Math.min(streamRecordBytes, node.recordBytes()),
-                                limit -> new BatchValidator(own.codec, limits(limit), origin));
+                own.validators.computeIfAbsent(
+                        profile, key -> new BatchValidator(own.codec, limits(key), key.origin));
         return switch (validator.validate(bytes, 0)) {
             case BatchOutcome.Valid valid -> {
-                checkTime(valid.first().maxTimestamp());
+                checkTimes(
+                        validator.oldestTimestamp(),
+                        valid.first().maxTimestamp(),
+                        times,
+                        profile.origin);
                 BatchView batch = BatchView.of(bytes, 0);
                 checkLevel(batch);
                 yield info(valid.first(), batch.isTransactional());
             }
             case BatchOutcome.Invalid invalid ->
-                    throw new RequestFailure(
-                            codeOf(invalid.problem()), message(invalid, streamRecordBytes));
+                    throw new RequestFailure(codeOf(invalid.problem()), message(invalid, profile));
         };
     }
 
@@ -122,8 +204,7 @@ final class BatchChecks {
         }
         switch (own.copies.validateAll(bytes, 0)) {
             case BatchOutcome.Invalid invalid ->
-                    throw new RequestFailure(
-                            codeOf(invalid.problem()), message(invalid, Integer.MAX_VALUE));
+                    throw new RequestFailure(codeOf(invalid.problem()), message(invalid, COPIES));
             case BatchOutcome.Valid _ -> {
                 try {
                     CopiedBatches.check(bytes);
@@ -187,21 +268,26 @@ final class BatchChecks {
         }
     }
 
-    /**
-     * Refuses timestamps in the far future: retention by time could never delete such a record, nor
-     * any record after it.
-     */
-    private void checkTime(long maxTimestampMs) throws RequestFailure {
-        if (maxTimestampMs - System.currentTimeMillis() <= MAX_AHEAD_MS) {
+    TimestampWindow window(Timestamps times) {
+        return new TimestampWindow(times, System.currentTimeMillis(), latestMs.getAsLong());
+    }
+
+    private void checkTimes(long oldestMs, long newestMs, Timestamps times, BatchOrigin origin)
+            throws RequestFailure {
+        // The other nodes' clocks cost a lock, so this node's clock is asked first.
+        long nowMs = System.currentTimeMillis();
+        TimestampWindow own = new TimestampWindow(times, nowMs, nowMs);
+        if (own.admits(oldestMs) && own.admits(newestMs)) {
             return;
         }
-        long ahead = maxTimestampMs - latestMs.getAsLong(); // this node's clock may be slow
-        if (ahead > MAX_AHEAD_MS) {
+        TimestampWindow all = window(times);
+        String problem = all.problemOf(all.admits(newestMs) ? oldestMs : newestMs);
+        if (problem != null) {
             throw new RequestFailure(
-                    ErrorCode.INVALID_BATCH,
-                    "a record's timestamp is "
-                            + ahead / 60_000
-                            + " minutes ahead of the clocks of all nodes; at most a day is allowed. Check the clock of the producer");
+                    times.hasLimits() || origin == BatchOrigin.FOREIGN
+                            ? ErrorCode.INVALID_TIMESTAMP
+                            : ErrorCode.INVALID_BATCH,
+                    problem);
         }
     }
 
@@ -218,35 +304,38 @@ final class BatchChecks {
         }
     }
 
-    private String message(BatchOutcome.Invalid invalid, int streamRecordBytes) {
+    private String message(BatchOutcome.Invalid invalid, Profile profile) {
         if (invalid.problem() != BatchProblem.RECORD_TOO_LARGE) {
             return invalid.message();
         }
+        if (profile.inflates) {
+            return invalid.message() + " after decompression; a higher max.message.bytes raises it";
+        }
         return invalid.message()
-                + (streamRecordBytes <= node.recordBytes()
+                + (profile.recordBytes <= node.recordBytes()
                         ? "; the stream's maxRecordSize"
                         : "; this node's limits.maxRecord and limits.inbound");
     }
 
-    private BatchLimits limits(int recordBytes) {
+    private BatchLimits limits(Profile profile) {
+        int recordBytes = Math.min(profile.recordBytes, node.recordBytes());
         int batchBytes = node.batchBytes(recordBytes);
+        boolean redriven = profile.inflates && profile.origin == BatchOrigin.CLIENT;
+        int inflated = Math.max(batchBytes, LEAST_UNCOMPRESSED) + (redriven ? HEADER_ROOM : 0);
         return new BatchLimits(
                 batchBytes,
-                recordBytes + RECORD_OVERHEAD,
-                Math.max(batchBytes, LEAST_UNCOMPRESSED),
+                profile.inflates ? inflated : recordBytes + RECORD_OVERHEAD,
+                inflated,
                 MAX_RECORDS,
                 BatchLimits.MOST_HEADERS);
     }
 
     /** A node adds headers to dead letters and outputs, and limits only the size of their batch. */
     private BatchLimits limitsOfCopies() {
-        BatchLimits usual = limits(node.recordBytes());
+        BatchLimits usual = limits(COPIES);
+        int inflated = usual.maxUncompressedBytes() + HEADER_ROOM;
         return new BatchLimits(
-                usual.maxBatchBytes(),
-                usual.maxBatchBytes(),
-                usual.maxUncompressedBytes(),
-                MAX_RECORDS,
-                MOST_COPIED_HEADERS);
+                usual.maxBatchBytes(), inflated, inflated, MAX_RECORDS, MOST_COPIED_HEADERS);
     }
 
     private static BatchInfo info(BatchSummary batch, boolean transactional) throws RequestFailure {

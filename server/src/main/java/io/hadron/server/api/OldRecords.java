@@ -2,8 +2,10 @@ package io.hadron.server.api;
 
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchTimes;
 import io.hadron.proto.batch.RecordTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +46,10 @@ final class OldRecords {
 
     /** Accepts times before 1990 too: Kafka Streams copies any event time into its changelogs. */
     void checkForeign(PartitionPlace place, long newestMs) throws RequestFailure {
-        boolean mistake = newestMs < 0 || RecordTime.isInSeconds(newestMs);
+        boolean mistake = BatchTimes.isUndated(newestMs);
+        if (mistake && metadata.get().featureLevel() >= FeatureLevel.FROM_KAFKA) {
+            return; // the batch is kept by its arrival
+        }
         check(place, newestMs, mistake ? ErrorCode.INVALID_TIMESTAMP : null);
     }
 
@@ -58,7 +63,10 @@ final class OldRecords {
             return;
         }
         SchemaObject.StreamInfo stream = metadata.get().stream(place.name());
-        Duration kept = stream == null ? null : stream.spec().retention().time();
+        Duration kept =
+                stream == null || stream.spec().timestamps().broker()
+                        ? null
+                        : stream.spec().retention().time();
         if (kept == null || now - newestMs <= kept.toMillis()) {
             return;
         }

@@ -14,11 +14,15 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.partition.Resumption;
+import io.hadron.core.partition.TimestampWindow;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.BatchOrigin;
 import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchTimes;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordTime;
+import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;
@@ -29,6 +33,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * shard reach it as one task, so they share a write. One thread; no method blocks.
  */
 public final class PartitionWrites {
+    private static final int MOST_NAMED_RECORDS = 1_000;
+
     private final ApiConnection connection;
     private final ProduceRequests node;
     private final AckLevel acks;
@@ -44,9 +51,23 @@ public final class PartitionWrites {
     private final long receivedNanos = System.nanoTime();
     private final Map<Shard, List<Runnable>> appends = new LinkedHashMap<>();
 
+    /** The protocol's side of one batch. */
+    public interface Sender extends Reply<Written> {
+        /** See {@link ProduceAnswer#resumption}. Runs on the partition's shard. */
+        Resumption resumption();
+    }
+
     /** The verdict of a partition. Other failures go to {@link Reply#fail}. */
     public sealed interface Written {
-        record Stored(long baseOffset, long lowMark) implements Written {}
+        /**
+         * @param appendedMs the timestamp that the broker gave the records, or -1
+         */
+        record Stored(long baseOffset, long lowMark, long appendedMs) implements Written {}
+
+        /**
+         * @param records the indexes of the first records that break a rule of the stream
+         */
+        record Invalid(Failure failure, List<Integer> records) implements Written {}
 
         record Refused(AppendRefusal reason, Failure failure, long lowMark) implements Written {}
     }
@@ -72,27 +93,57 @@ public final class PartitionWrites {
      *
      * @param release runs once, when the batch is durable or refused
      */
-    public void add(long group, Payload payload, Runnable release, Reply<Written> reply) {
-        Reply<Written> paced = connection.quota().publish(payload.size(), reply);
+    public void add(long group, Payload payload, Runnable release, Sender sender) {
+        Reply<Written> paced = connection.quota().publish(payload.size(), sender);
+        StreamSpec spec = null;
         try {
             connection.checkpoint.require(
                     DataOperations.PRODUCE.name(), Needs.partition(Right.PUBLISH, group));
             StreamController partition = node.lookup.partition(group);
-            BatchInfo batch = check(partition, payload.bytes());
+            spec = partition.spec();
+            BatchInfo batch = check(partition.place(), spec, payload.bytes());
             ProduceCall call =
                     new ProduceCall(
                             batch,
                             payload,
                             acks,
                             timeoutMs,
-                            new Responder(partition, batch, paced),
+                            new Responder(partition, batch, sender, paced),
                             release);
             appends.computeIfAbsent(partition.shard(), _ -> new ArrayList<>())
                     .add(() -> partition.produce(call));
         } catch (RequestFailure e) {
+            List<Integer> records =
+                    spec == null ? List.of() : culprits(e.failure(), payload.bytes(), spec);
             release.run();
-            paced.fail(e.failure());
+            if (records.isEmpty()) {
+                paced.fail(e.failure());
+            } else {
+                paced.answer(new Written.Invalid(e.failure(), records));
+            }
         }
+    }
+
+    /** Both failures come only after the batch was found to be well formed. */
+    private List<Integer> culprits(Failure failure, ByteBuffer bytes, StreamSpec spec) {
+        if (failure.getCode() == ErrorCode.INVALID_TIMESTAMP.number()) {
+            TimestampWindow window = node.checks.window(spec.timestamps());
+            return indexes(bytes, record -> !window.admits(record.timestamp()));
+        }
+        return failure.getCode() == ErrorCode.KEY_REQUIRED.number()
+                ? indexes(bytes, record -> !record.hasKey())
+                : List.of();
+    }
+
+    private static List<Integer> indexes(ByteBuffer bytes, Predicate<RecordView> wanted) {
+        List<Integer> found = new ArrayList<>();
+        BatchReader records = BatchRecords.open(BatchView.of(bytes, 0));
+        for (int i = 0; found.size() < MOST_NAMED_RECORDS && records.next(); i++) {
+            if (wanted.test(records.record())) {
+                found.add(i);
+            }
+        }
+        return found;
     }
 
     public void send() {
@@ -100,9 +151,8 @@ public final class PartitionWrites {
         appends.clear();
     }
 
-    private BatchInfo check(StreamController partition, ByteBuffer bytes) throws RequestFailure {
-        PartitionPlace place = partition.place();
-        StreamSpec spec = partition.spec();
+    private BatchInfo check(PartitionPlace place, StreamSpec spec, ByteBuffer bytes)
+            throws RequestFailure {
         PartitionLookup.requireWritable(place, spec);
         if (spec.dedupe() != null) {
             throw new RequestFailure(
@@ -110,7 +160,7 @@ public final class PartitionWrites {
                     place.name()
                             + " is an OutTable stream, which answers for each record; publish with Hadron's client or over HTTP");
         }
-        BatchInfo batch = node.checks.check(bytes, partition.maxRecordBytes(), BatchOrigin.FOREIGN);
+        BatchInfo batch = node.checks.checkForeign(bytes, spec);
         if (batch.transactional() && (claim == null || !batch.isKafkaIntent())) {
             throw new RequestFailure(
                     ErrorCode.INVALID_BATCH,
@@ -118,16 +168,18 @@ public final class PartitionWrites {
         }
         BatchChecks.checkKeys(bytes, place, spec);
         node.oldRecords.checkForeign(place, batch.maxTimestampMs());
-        checkDelays(BatchView.of(bytes, 0), spec.retention().time());
+        checkDelays(BatchView.of(bytes, 0), spec);
         return batch;
     }
 
     /** Hadron's own client makes this check before it sends. */
-    private static void checkDelays(BatchView batch, @Nullable Duration retention)
-            throws RequestFailure {
+    private static void checkDelays(BatchView batch, StreamSpec spec) throws RequestFailure {
         if (!batch.hasDelays()) {
             return;
         }
+        Duration retention = spec.retention().time();
+        boolean byArrival =
+                spec.timestamps().broker() || BatchTimes.isUndated(batch.maxTimestamp());
         long retentionMs = retention == null ? 0 : retention.toMillis();
         long nowMs = System.currentTimeMillis();
         BatchReader records = BatchRecords.open(batch);
@@ -138,7 +190,7 @@ public final class PartitionWrites {
                             ? null
                             : RecordTime.problemOfDelay(
                                     ReservedHeaders.number(due),
-                                    records.record().timestamp(),
+                                    byArrival ? nowMs : records.record().timestamp(),
                                     retentionMs,
                                     nowMs);
             if (problem != null) {
@@ -150,12 +202,26 @@ public final class PartitionWrites {
     private final class Responder implements ProduceAnswer {
         private final StreamController partition;
         private final BatchInfo batch;
+        private final Sender sender;
         private final Reply<Written> reply;
+        private long appendedMs = RecordBatchLayout.NO_TIMESTAMP;
 
-        Responder(StreamController partition, BatchInfo batch, Reply<Written> reply) {
+        Responder(
+                StreamController partition, BatchInfo batch, Sender sender, Reply<Written> reply) {
             this.partition = partition;
             this.batch = batch;
+            this.sender = sender;
             this.reply = reply;
+        }
+
+        @Override
+        public Resumption resumption() {
+            return sender.resumption();
+        }
+
+        @Override
+        public void stamped(long timeMs) {
+            appendedMs = timeMs;
         }
 
         @Override
@@ -165,7 +231,9 @@ public final class PartitionWrites {
             }
             node.traffic.produced(
                     batch.count(), batch.sizeBytes(), System.nanoTime() - receivedNanos);
-            reply.answer(new Written.Stored(baseOffset, new KafkaOffsets(partition).start()));
+            reply.answer(
+                    new Written.Stored(
+                            baseOffset, new KafkaOffsets(partition).start(), appendedMs));
         }
 
         @Override

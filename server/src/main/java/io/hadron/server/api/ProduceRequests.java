@@ -54,7 +54,7 @@ final class ProduceRequests {
         ProduceRequest header = call.request();
         StreamController partition = lookup.partition(header.getGroup());
         Payload payload = call.input().payload();
-        BatchInfo batch = checks.check(payload.bytes(), partition.maxRecordBytes());
+        BatchInfo batch = checks.check(payload.bytes(), partition.spec());
         PartitionLookup.requireWritable(partition.place(), partition.spec());
         BatchChecks.checkKeys(payload.bytes(), partition.place(), partition.spec());
         if (batch.isIntent()) {

@@ -182,7 +182,7 @@ final class TransactionRequests {
                     ErrorCode.PARTITIONS_CHANGED,
                     "the number of partitions of " + target.place().name() + " has changed");
         }
-        BatchInfo info = checks.check(bytes.bytes(), target.maxRecordBytes());
+        BatchInfo info = checks.check(bytes.bytes(), target.spec());
         if (!info.isIntent() || info.producerId() != id) {
             throw new RequestFailure(
                     ErrorCode.INVALID_BATCH,

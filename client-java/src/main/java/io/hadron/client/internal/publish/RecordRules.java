@@ -156,12 +156,17 @@ public final class RecordRules {
      * a wrong one would silently lose the record.
      */
     public long timeOf(Event event, StreamLimits limits) {
-        return timeOf(event, limits.retentionMs());
+        return limits.brokerTimestamps()
+                ? withCheckedDelay(event, clock.millis(), limits.retentionMs())
+                : timeOf(event, limits.retentionMs());
     }
 
     /** As {@link #timeOf(Event, StreamLimits)}; a retention of 0 deletes nothing. */
     public long timeOf(Event event, long retentionMs) {
-        long timestamp = checkedTimestamp(event, retentionMs);
+        return withCheckedDelay(event, checkedTimestamp(event, retentionMs), retentionMs);
+    }
+
+    private long withCheckedDelay(Event event, long timestamp, long retentionMs) {
         List<RecordHeader> headers = clock.delayed(event).headers();
         for (int i = headers.size() - 1; i >= 0; i--) {
             if (headers.get(i).key().equals(ReservedHeaders.DELIVER_AT)) {

@@ -11,13 +11,15 @@ import io.hadron.proto.wire.StreamInfo;
  *     further checks
  * @param retentionMs age at which records are deleted; 0 = records are not deleted by age
  * @param compacted whether records need a key, and cannot be delayed
+ * @param brokerTimestamps whether the time of arrival replaces the timestamps of records
  */
 public record StreamLimits(
         int maxRecordBytes,
         int maxBatchBytes,
         int plainBytes,
         long retentionMs,
-        boolean compacted) {
+        boolean compacted,
+        boolean brokerTimestamps) {
     private static final int OVERHEAD = 128;
 
     /**
@@ -31,6 +33,22 @@ public record StreamLimits(
         batch = maxBatchBytes == 0 ? Integer.MAX_VALUE : batch;
         int plain = Math.min(Math.min(record, batch), usualBatchBytes) - OVERHEAD;
         return new StreamLimits(
-                record, batch, Math.max(0, plain), stream.getRetentionMs(), stream.getCompacted());
+                record,
+                batch,
+                Math.max(0, plain),
+                stream.getRetentionMs(),
+                stream.getCompacted(),
+                stream.getBrokerTimestamps());
+    }
+
+    /** Returns these limits without those of size. */
+    StreamLimits unsized() {
+        return new StreamLimits(
+                Integer.MAX_VALUE,
+                Integer.MAX_VALUE,
+                plainBytes,
+                retentionMs,
+                compacted,
+                brokerTimestamps);
     }
 }

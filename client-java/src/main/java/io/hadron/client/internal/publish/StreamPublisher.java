@@ -15,7 +15,9 @@ import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.publish.PartitionQueue.Choice;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -129,13 +131,26 @@ public final class StreamPublisher implements Publisher {
         List<RecordHeader> headers = rules.headersOf(event);
         int bytes = 0;
         if (keyBytes + (long) valueBytes > layout.limits().plainBytes() || !headers.isEmpty()) {
-            bytes = rules.checkedSize(layout.limits(), keyBytes, valueBytes, headers);
+            bytes = rules.checkedSize(limitsFor(headers), keyBytes, valueBytes, headers);
         }
         rules.checkKey(event, layout.limits());
         long timestamp = rules.timeOf(event, layout.limits());
         while (!offer(event, timestamp, headers, bytes, callback)) {
             // Retry: the number of partitions has changed, or there is room again.
         }
+    }
+
+    /**
+     * The node judges a redriven record by its compressed size, if the record has its batch alone.
+     */
+    private StreamLimits limitsFor(List<RecordHeader> headers) {
+        boolean redriven =
+                options.compression() != Compression.NONE
+                        && !headers.isEmpty()
+                        && headers.get(headers.size() - 1)
+                                .key()
+                                .equals(ReservedHeaders.REDRIVEN_FROM);
+        return redriven ? layout.limits().unsized() : layout.limits();
     }
 
     /** Adds a record to a batch. Returns false if the caller must choose the partition again. */

@@ -1,18 +1,15 @@
 package io.hadron.kafka.records;
 
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Reply;
-import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.TransactionClaim;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
+import io.hadron.core.partition.Resumption;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.KafkaErrors;
 import io.hadron.kafka.records.Targets.Target;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
-import io.hadron.proto.batch.BatchReader;
-import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.wire.Failure;
@@ -47,7 +44,6 @@ final class Produce {
     private static final short HINTS_SINCE = 10;
     private static final short ABORTABLE_SINCE = 11;
     private static final short TOPIC_IDS_SINCE = 13;
-    private static final int MOST_RECORD_ERRORS = 1_000;
 
     private final Exchange<ProduceRequest> exchange;
     private final ProduceRequest request;
@@ -153,14 +149,15 @@ final class Produce {
     }
 
     /** The batch of one partition. */
-    private final class Part implements Reply<Written> {
+    private final class Part implements PartitionWrites.Sender {
         private final TopicProduceData topic;
         private final PartitionProduceData data;
         private final Target target;
         private final PartitionProduceResponse answer;
         private long producerId = RecordBatchLayout.NO_PRODUCER_ID;
-        private boolean first;
-        private boolean lacksKeys;
+        private int epoch;
+        private int sequence;
+        private int count;
 
         Part(TopicProduceData topic, PartitionProduceData data, Target target) {
             this.topic = topic;
@@ -175,7 +172,7 @@ final class Produce {
         void start(PartitionWrites writes, Countdown memory) {
             Errors flaw = readHeader();
             if (target.isUnknown()) {
-                noteFailure();
+                noteFailure(target.error());
                 unknown.add(this);
             } else if (!target.isFound()) {
                 refuse(target.error(), null);
@@ -188,22 +185,14 @@ final class Produce {
             } else {
                 Payload batch = exchange.extract(data.records());
                 writes.add(target.group(), batch, releasing(batch, memory), this);
-                if (lacksKeys) {
-                    nameRecordsWithoutKey();
-                }
             }
         }
 
-        /** Clients then tell the application which records failed only with their batch. */
-        private void nameRecordsWithoutKey() {
-            ByteBuffer bytes = ((MemoryRecords) data.records()).buffer().slice();
-            BatchReader records = BatchRecords.open(BatchView.of(bytes, 0));
-            List<BatchIndexAndErrorMessage> named = answer.recordErrors();
-            for (int i = 0; named.size() < MOST_RECORD_ERRORS && records.next(); i++) {
-                if (!records.record().hasKey()) {
-                    named.add(new BatchIndexAndErrorMessage().setBatchIndex(i));
-                }
-            }
+        @Override
+        public Resumption resumption() {
+            return request.transactionalId() == null
+                    ? firstBatches.resumption(key(), sequence)
+                    : Resumption.NEVER;
         }
 
         private static Runnable releasing(Payload batch, Countdown memory) {
@@ -226,7 +215,9 @@ final class Produce {
                 return Errors.INVALID_RECORD;
             }
             producerId = header.getLong(at + RecordBatchLayout.PRODUCER_ID);
-            first = producerId >= 0 && header.getInt(at + RecordBatchLayout.BASE_SEQUENCE) == 0;
+            epoch = header.getShort(at + RecordBatchLayout.PRODUCER_EPOCH);
+            sequence = header.getInt(at + RecordBatchLayout.BASE_SEQUENCE);
+            count = header.getInt(at + RecordBatchLayout.RECORD_COUNT);
             int attributes = header.getShort(at + RecordBatchLayout.ATTRIBUTES);
             if ((attributes & RecordBatchLayout.TRANSACTIONAL_FLAG) != 0
                     && request.transactionalId() == null
@@ -252,12 +243,25 @@ final class Produce {
         @Override
         public void answer(Written written, List<Payload> none) {
             switch (written) {
-                case Written.Stored(long baseOffset, long lowMark) -> {
-                    if (first) {
-                        firstBatches.stored(key());
+                case Written.Stored(long baseOffset, long lowMark, long appendedMs) -> {
+                    if (producerId >= 0 && !firstBatches.isEmpty()) {
+                        firstBatches.stored(key(), sequence);
                     }
-                    answer.setBaseOffset(baseOffset).setLogStartOffset(lowMark);
+                    answer.setBaseOffset(baseOffset)
+                            .setLogAppendTimeMs(appendedMs)
+                            .setLogStartOffset(lowMark);
                     open.done();
+                }
+                case Written.Invalid(Failure failure, List<Integer> records) -> {
+                    // Clients then tell the application which records failed only with their batch.
+                    for (int index : records) {
+                        answer.recordErrors()
+                                .add(new BatchIndexAndErrorMessage().setBatchIndex(index));
+                    }
+                    boolean untimely = failure.getCode() == ErrorCode.INVALID_TIMESTAMP.number();
+                    refuse(
+                            untimely ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD,
+                            failure.getMessage());
                 }
                 case Written.Refused(AppendRefusal reason, Failure failure, long lowMark) -> {
                     answer.setLogStartOffset(lowMark);
@@ -273,13 +277,13 @@ final class Produce {
 
         @Override
         public void fail(Failure failure) {
-            lacksKeys = failure.getCode() == ErrorCode.KEY_REQUIRED.number();
+
             refuse(KafkaErrors.of(failure), failure.getMessage());
         }
 
         private void refuse(Errors cause, @Nullable String message) {
             Errors error = forClient(cause);
-            noteFailure();
+            noteFailure(error);
             anyError = error;
             answer.setErrorCode(error.code()).setErrorMessage(message);
             LeaderHint hint =
@@ -301,6 +305,12 @@ final class Produce {
                                         || firstBatches.isMissing(key())
                                 ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
                                 : error;
+                // Clients take this error for success. But a producer may have resumed at a later
+                // sequence, and an older batch is then no duplicate.
+                case DUPLICATE_SEQUENCE_NUMBER ->
+                        request.transactionalId() == null
+                                ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
+                                : error;
                 case INVALID_TXN_STATE ->
                         request.version() >= ABORTABLE_SINCE ? Errors.TRANSACTION_ABORTABLE : error;
                 case CONCURRENT_TRANSACTIONS ->
@@ -313,9 +323,17 @@ final class Produce {
             };
         }
 
-        private void noteFailure() {
-            if (first) {
-                firstBatches.failed(key());
+        private void noteFailure(Errors error) {
+            if (producerId < 0) {
+                return;
+            }
+            // Java's client splits a large batch, and sends the parts with the same sequences.
+            if (error == Errors.INVALID_RECORD
+                    || error == Errors.INVALID_TIMESTAMP
+                    || (error == Errors.MESSAGE_TOO_LARGE && count == 1)) {
+                firstBatches.invalid(key(), sequence, count);
+            } else {
+                firstBatches.failed(key(), sequence);
             }
         }
 
@@ -323,6 +341,7 @@ final class Produce {
             return new FirstBatches.Key(
                     exchange.door().team(),
                     producerId,
+                    epoch,
                     Objects.hash(topic.name(), topic.topicId()),
                     data.index());
         }

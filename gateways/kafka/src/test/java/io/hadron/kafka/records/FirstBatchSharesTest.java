@@ -11,9 +11,9 @@ class FirstBatchSharesTest {
     @DisplayName("Kafka's failed first batches")
     void aTeamDisplacesOnlyItsOwnProducers() {
         FirstBatches batches = new FirstBatches();
-        batches.failed(key("shop", 0));
+        batches.failed(key("shop", 0), 0);
         for (int producer = 1; producer <= 10_000; producer++) {
-            batches.failed(key("lab", producer));
+            batches.failed(key("lab", producer), 0);
         }
 
         assertThat(batches.isMissing(key("shop", 0))).isTrue();
@@ -22,6 +22,6 @@ class FirstBatchSharesTest {
     }
 
     private static FirstBatches.Key key(String role, long producer) {
-        return new FirstBatches.Key(new Team("role " + role), producer, 0, 0);
+        return new FirstBatches.Key(new Team("role " + role), producer, 0, 0, 0);
     }
 }

@@ -52,6 +52,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
@@ -335,5 +336,21 @@ class MirrorClientsTest {
     private void assertImportFails(RawTopic mirror, ByteBuffer batch, ErrorCode code) {
         assertThatThrownBy(importer(mirror).append(List.of(batch))::join)
                 .hasMessageContaining(code.name());
+    }
+
+    @Test
+    void aMirrorKeepsTheTimesOfArrivalOfItsSource() {
+        for (String spec : List.of("timestamps: broker", "retention: {time: 1h}")) {
+            try (RawTopic source = RawTopic.create(cluster, spec);
+                    RawTopic mirror = RawTopic.create(cluster, MIRROR + ", " + spec)) {
+                source.append(0, Batches.stamped(-1, -1));
+                copy(source, mirror);
+
+                RecordBatch copied = Batches.batches(mirror.fetch(0)).getFirst();
+                assertThat(copied.maxTimestamp()).isPositive();
+                assertThat(copied.checksum())
+                        .isEqualTo(Batches.batches(source.fetch(0)).getFirst().checksum());
+            }
+        }
     }
 }

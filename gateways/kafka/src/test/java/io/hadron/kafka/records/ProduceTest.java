@@ -122,6 +122,9 @@ class ProduceTest {
         SimpleRecord record = Batches.record("a".repeat(100));
 
         assertRefused(topic.produce(damaged), Errors.CORRUPT_MESSAGE);
+        assertRefused(
+                topic.produce(stamped(System.currentTimeMillis() * 1_000)),
+                Errors.INVALID_TIMESTAMP);
         assertRefused(topic.produce(batchOf("a".repeat(600_000))), Errors.MESSAGE_TOO_LARGE);
         for (MemoryRecords invalid :
                 List.of(
@@ -139,8 +142,7 @@ class ProduceTest {
                                 7,
                                 (short) 0,
                                 new EndTransactionMarker(ControlRecordType.COMMIT, 0)),
-                        sequenced(1L << 62, 0, 0),
-                        stamped(System.currentTimeMillis() * 1_000))) {
+                        sequenced(1L << 62, 0, 0))) {
             PartitionProduceResponse answer =
                     topic.produce(topic.producing(0, invalid).setTransactionalId("any"), PRODUCE);
             assertRefused(answer, Errors.INVALID_RECORD);
@@ -176,8 +178,7 @@ class ProduceTest {
             assertRefused(table.produce(batchOf("a")), Errors.INVALID_TOPIC_EXCEPTION);
             assertRefused(compacted.produce(batchOf("no key")), Errors.INVALID_RECORD);
             assertRefused(compacted.produce(delayed(Long.toString(now))), Errors.INVALID_RECORD);
-            assertThat(brief.produce(stamped(now / 1_000)).errorMessage()).contains("in seconds");
-            assertRefused(brief.produce(stamped(-1)), Errors.INVALID_RECORD);
+
             assertThat(brief.append(0, stamped(0, 1_000))).isEqualTo(1);
             assertThat(brief.produce(delayed(Long.toString(now + 7_200_000))).errorMessage())
                     .contains("retention may delete");
@@ -236,19 +237,20 @@ class ProduceTest {
             assertThat(topic.append(0, sequenced(7, 1, i))).isEqualTo(3 + i);
         }
         assertRefused(topic.produce(sequenced(7, 0, 2)), Errors.INVALID_PRODUCER_EPOCH);
-        assertRefused(topic.produce(sequenced(7, 1, 0)), Errors.DUPLICATE_SEQUENCE_NUMBER);
+        assertRefused(topic.produce(sequenced(7, 1, 0)), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
 
     @Test
     void aProducerIsUnknownUnlessItsFirstBatchHasFailed() {
-        PartitionProduceResponse unknown = topic.produce(sequenced(8, 0, 1));
+        long fresh = ForgottenProducerTest.newProducer(cluster);
+        PartitionProduceResponse unknown = topic.produce(sequenced(fresh, 0, 1));
         assertRefused(unknown, Errors.UNKNOWN_PRODUCER_ID);
         assertThat(unknown.logStartOffset()).isZero();
 
-        MemoryRecords damaged = sequenced(8, 0, 0);
+        MemoryRecords damaged = sequenced(fresh, 0, 0);
         damaged.buffer().put(damaged.sizeInBytes() - 2, (byte) 0);
         assertRefused(topic.produce(damaged), Errors.CORRUPT_MESSAGE);
-        assertRefused(topic.produce(sequenced(8, 0, 1)), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertRefused(topic.produce(sequenced(fresh, 0, 1)), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
 
     @Test

@@ -64,6 +64,8 @@ public record LeaderListing(MetadataView view, int maxRecordBytes) {
         Duration kept = stream.spec().retention().time();
         info.setRetentionMs(kept == null ? 0 : kept.toMillis());
         info.setCompacted(stream.spec().retention().compact());
+        info.setBrokerTimestamps(stream.spec().timestamps().broker());
+        info.setDense(stream.spec().isDense());
         Dedupe dedupe = stream.spec().dedupe();
         info.setOutTable(dedupe != null)
                 .setIntegerIds(dedupe != null && dedupe.ids() == Dedupe.IdKind.INTEGER);
