@@ -32,6 +32,7 @@ public final class PartitionEnds {
                         end,
                         open.build(),
                         compaction == null ? 0 : compaction.passEnd(),
-                        compaction == null ? Marks.NONE : compaction.marks()));
+                        compaction == null ? Marks.NONE : compaction.marks(),
+                        partition.start().offset()));
     }
 }
