@@ -11,6 +11,7 @@ import io.hadron.control.stream.KafkaEnds;
 import io.hadron.core.model.KafkaMarker;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ProducerEpoch;
+import io.hadron.core.model.Retention;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.partition.ProducerRecord;
 import io.hadron.core.replication.PeerMessage;
@@ -312,6 +313,29 @@ class CleanerTest {
         trio.restart(3, 1);
         trio.pass(A_PASS);
         assertAllHold(first + 16_999 + " a=1");
+    }
+
+    @Test
+    void nothingGoesOnceCompactionIsOffAndANewReplicaCountsRight() {
+        client.publish("a=1", "a", "b=1", "b=2");
+        trio.pass(LONG);
+        trio.up.values().forEach(node -> node.cleans = false);
+        client.publish("b=3", "b");
+        trio.pass(LONG);
+
+        trio.configure(
+                trio.leader().spec().withRetention(Retention.UNLIMITED).withWasCompacted(true));
+        trio.up.values().forEach(node -> node.cleans = true);
+        trio.refill(3);
+        trio.pass(LONG);
+        trio.lead(3);
+
+        assertAllHold("4 b=2", "5 b=3", "6 b");
+        assertThat(trio.leader().visible().isSparse()).isTrue();
+        assertThat(trio.leader().visible().recordsBetween(0, 7)).isEqualTo(3);
+        assertThat(trio.leader().compaction().marks().purge())
+                .as("tells stale copies")
+                .isEqualTo(5);
     }
 
     private void assertAllHold(String... expected) {
