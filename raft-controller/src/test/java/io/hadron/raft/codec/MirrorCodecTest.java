@@ -62,6 +62,16 @@ class MirrorCodecTest {
     }
 
     @Test
+    void aLinkFromKafkaAndItsMirrorComeBack() {
+        for (LinkSpec.Mechanism mechanism : LinkSpec.Mechanism.values()) {
+            LinkSpec link = new LinkSpec("kafka+tls://k", "c", null, mechanism);
+            assertThat(MirrorCodec.decode(MirrorCodec.encode(link))).isEqualTo(link);
+        }
+        MirrorSpec mirror = new MirrorSpec.Linked("l", NAME, true, "a..b");
+        assertThat(MirrorCodec.decode(MirrorCodec.encode(mirror))).isEqualTo(mirror);
+    }
+
+    @Test
     void commandsKeepTheirBytes() {
         List<MirrorCommand.Note> notes =
                 new ArrayList<>(
