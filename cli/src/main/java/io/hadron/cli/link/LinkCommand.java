@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code hadron link}. */
 @Command(
         name = "link",
-        description = "Mirror the streams of another cluster, and take over from it.",
+        description = "Mirror the streams of another cluster or of Kafka, and take over from it.",
         subcommands = {LinkMirrorCommand.class, LinkStatusCommand.class, LinkPromoteCommand.class})
 public final class LinkCommand {
     private LinkCommand() {}

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mirror",
         description = {
-            "Create mirrors of a source's streams, with their settings.",
+            "Create mirrors of a source's streams or Kafka's topics, with their settings.",
             "Repeat the command to add the source's new objects."
         })
 final class LinkMirrorCommand extends CliCommand {
@@ -28,7 +28,8 @@ final class LinkMirrorCommand extends CliCommand {
             index = "1..*",
             arity = "1..*",
             paramLabel = "PATTERN",
-            description = "Streams of the source, such as shop/orders, 'shop/*' or '*/*'.")
+            description =
+                    "Streams of the source, such as shop/orders, 'shop/*' or '*/*'. For Kafka, topics such as orders or '*'.")
     private List<String> patterns = new ArrayList<>();
 
     @Option(
@@ -48,7 +49,8 @@ final class LinkMirrorCommand extends CliCommand {
 
     @Option(
             names = "--dry-run",
-            description = "Only show the changes; with -o yaml, the documents.")
+            description =
+                    "Only show the changes, and what would not carry over; with -o yaml, the documents.")
     private boolean dryRun;
 
     @Option(names = "--allow-data-loss", description = "Replace local objects of these names.")

@@ -16,6 +16,7 @@ import io.hadron.core.fields.PipelineFields;
 import io.hadron.core.fields.RoleFields;
 import io.hadron.core.fields.StageFields;
 import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.ddl.SpecView;
 import io.hadron.ddl.WorkFields;
 import io.hadron.operations.ObjectNames;
@@ -97,6 +98,12 @@ public final class GetCommand extends CliCommand {
                             + spec.text(StreamFields.REPLICAS)
                             + " replicas"
                             + retention(spec)
+                            + (spec.is(StreamFields.OFFSETS, OffsetKind.DENSE)
+                                    ? ", dense offsets"
+                                    : "")
+                            + (spec.is(StreamFields.BROKER_TIMESTAMPS, true)
+                                    ? ", broker timestamps"
+                                    : "")
                             + mirror(spec);
             case "Schedule" -> ScheduleText.brief(spec);
             case "Link" -> spec.text(LinkFields.URL);
@@ -133,7 +140,10 @@ public final class GetCommand extends CliCommand {
     private static String mirror(SpecView spec) {
         if (spec.has(StreamFields.MIRROR_LINK)) {
             return ", mirrors "
-                    + spec.text(StreamFields.MIRROR_STREAM)
+                    + spec.text(
+                            spec.has(StreamFields.MIRROR_TOPIC)
+                                    ? StreamFields.MIRROR_TOPIC
+                                    : StreamFields.MIRROR_STREAM)
                     + " of "
                     + spec.text(StreamFields.MIRROR_LINK);
         }

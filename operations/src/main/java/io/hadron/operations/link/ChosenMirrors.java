@@ -3,17 +3,22 @@ package io.hadron.operations.link;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.fields.GroupFields;
 import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.KafkaNames;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.schema.ObjectFacts;
 import io.hadron.operations.work.Documents;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The mirrors of one promotion and their following objects, by their full names. */
@@ -30,18 +35,31 @@ final class ChosenMirrors {
     final Set<String> promotedBefore = new HashSet<>();
     private final Set<String> staying = new HashSet<>();
     private final Set<String> existing = new HashSet<>();
+    private final Set<String> topics = new HashSet<>();
     private final Promotion.Order order;
 
-    /** Chooses among all objects. Refuses a choice that cannot be promoted. */
     ChosenMirrors(Promotion.Order order, List<ObjectInfo> objects) {
+        this(order, objects, false);
+    }
+
+    /**
+     * Chooses among all objects. Refuses a choice that cannot be promoted.
+     *
+     * @param kafka whether the link leads to Kafka
+     */
+    ChosenMirrors(Promotion.Order order, List<ObjectInfo> objects, boolean kafka) {
         this.order = order;
         objects.stream()
                 .filter(info -> order.link().equals(ObjectFacts.of(info).promotedFrom()))
                 .forEach(info -> promotedBefore.add(MirrorDocuments.name(info.ref())));
-        Set<String> named = new HashSet<>(order.streams());
+        Set<String> named = new LinkedHashSet<>();
+        order.streams().forEach(name -> named.add(kafka ? ofTopic(name) : name));
 
         for (ComparedObject object : ComparedObject.all(objects)) {
             existing.add(object.ref());
+            if (object.spec().text(StreamFields.MIRROR_LINK).equals(order.link())) {
+                topics.add(object.topic());
+            }
             if (object.spec().is(GroupFields.MIRROR, true)
                     || (object.document().isMirror() && object.kind().equals("Connector"))) {
                 followers(object.kind()).put(object.name(), object);
@@ -52,7 +70,7 @@ final class ChosenMirrors {
                 staying.add(object.name());
             }
         }
-        requireMirrors();
+        requireMirrors(named);
         pipelines
                 .values()
                 .forEach(pipeline ->
@@ -108,12 +126,40 @@ final class ChosenMirrors {
         }
     }
 
+    /** Lets {@code shop..orders} stand for {@code shop/orders}, as it does for Kafka's clients. */
+    private static String ofTopic(String stream) {
+        String prefix = NamespaceName.DEFAULT + "/";
+        QualifiedName named =
+                stream.startsWith(prefix)
+                        ? KafkaNames.stream(stream.substring(prefix.length()))
+                        : null;
+        return named == null ? stream : named.toString();
+    }
+
+    /** Returns the chosen mirrors of a link from Kafka. */
+    Map<String, List<ComparedObject>> byTopic() {
+        return streams.values().stream().collect(Collectors.groupingBy(ComparedObject::topic));
+    }
+
+    /** Returns true if any mirror of the link copies the topic, or did so until its promotion. */
+    boolean hasCopyOf(String topic) {
+        return topics.contains(topic) || wasPromoted(topic);
+    }
+
+    boolean wasPromoted(String topic) {
+        return promotedBefore.contains(KafkaTopics.stream(topic));
+    }
+
+    String link() {
+        return order.link();
+    }
+
     boolean isWholeLink() {
         return order.streams().isEmpty();
     }
 
-    private void requireMirrors() {
-        for (String name : order.streams()) {
+    private void requireMirrors(Set<String> named) {
+        for (String name : named) {
             if (!streams.containsKey(name) && !promotedBefore.contains(name)) {
                 throw noMirror(" " + name);
             }

@@ -47,6 +47,11 @@ record ComparedObject(ObjectInfo info, DocumentView document) {
                 .toList();
     }
 
+    /** Returns the topic that a mirror copies from Kafka; empty = none. */
+    String topic() {
+        return spec().text(StreamFields.MIRROR_TOPIC);
+    }
+
     boolean followsKafkaGroups() {
         return spec().is(StreamFields.MIRROR_KAFKA_GROUPS, true);
     }

@@ -42,7 +42,7 @@ public final class LinkStatus {
         for (MirrorPartition row : rows) {
             if (row.sourceEnd() != null) {
                 asked.computeIfAbsent(
-                        row.link(), link -> deadline.begin(() -> differences(call, link)));
+                        row.link(), _ -> deadline.begin(() -> differences(call, row)));
             }
         }
         List<String> warnings = new ArrayList<>();
@@ -60,12 +60,19 @@ public final class LinkStatus {
         return warnings;
     }
 
-    private static List<String> differences(Call call, String link) {
-        LinkCalls.Survey source = ClientTools.of(call.admin()).links().source(link, List.of());
-        return SourceDifferences.of(
-                new ChosenMirrors(
-                        new Promotion.Order(link, List.of(), false, true),
-                        call.admin().get(ChosenMirrors.KINDS, "", "")),
-                source);
+    private static List<String> differences(Call call, MirrorPartition row) {
+        LinkCalls links = ClientTools.of(call.admin()).links();
+        // The source is asked first, since that refuses all callers but admins.
+        if (row.fromKafka()) {
+            return new KafkaTopics(links, row.link()).differences(all(call, row.link()));
+        }
+        LinkCalls.Survey source = links.source(row.link(), List.of());
+        return SourceDifferences.of(all(call, row.link()), source);
+    }
+
+    private static ChosenMirrors all(Call call, String link) {
+        return new ChosenMirrors(
+                new Promotion.Order(link, List.of(), false, true),
+                call.admin().get(ChosenMirrors.KINDS, "", ""));
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param unprovenAt the last offset at which the source could not check the copy
  * @param problem what holds the copy up
  * @param link the name of the link
- * @param source the stream's name at the source
+ * @param source the stream at the source, as namespace/name, or the topic of a Kafka
  * @param pipelines the pipelines on this mirror that follow the source
  */
 public record MirrorPartition(
@@ -74,6 +74,10 @@ public record MirrorPartition(
                 row.link(),
                 row.source(),
                 row.pipelines().stream().map(Follower::of).toList());
+    }
+
+    boolean fromKafka() {
+        return !source.contains("/");
     }
 
     private static @Nullable Long known(long value) {

@@ -2,11 +2,15 @@ package io.hadron.operations.link;
 
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
+import io.hadron.core.fields.LinkFields;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.Names;
 import io.hadron.operations.Call;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
@@ -45,11 +49,45 @@ public final class Mirroring {
 
     /** Returns the documents as YAML. */
     public static Report<String> documents(Call call, Order order) {
-        List<StreamPattern> patterns =
-                order.patterns().stream()
-                        .map(text -> StreamPattern.parse(text, order.namespace()))
-                        .toList();
-        requireLink(call, order.link());
+        MirrorDraft draft = draft(call, order);
+        return Report.of(draft.yaml(), draft.notes());
+    }
+
+    private static MirrorDraft draft(Call call, Order order) {
+        List<StreamPattern> patterns = patterns(order, order.namespace());
+        return leadsToKafka(call, order.link())
+                ? ofKafka(call, order)
+                : ofHadron(call, order, patterns);
+    }
+
+    private static List<StreamPattern> patterns(Order order, String namespace) {
+        return order.patterns().stream().map(text -> StreamPattern.parse(text, namespace)).toList();
+    }
+
+    private static MirrorDraft ofKafka(Call call, Order order) {
+        if (order.pipelines() || order.connectors()) {
+            throw OperationFailure.usage(
+                    order.link()
+                            + " leads to Kafka, which has no pipelines or connectors to follow",
+                    "leave these options out; Kafka Streams and Connect keep their state in topics");
+        }
+        call.say("Asking " + order.link() + " for its topics.");
+        MirrorDraft draft =
+                new KafkaDocuments(
+                                order,
+                                ClientTools.of(call.admin()).links(),
+                                call.admin().get("Namespace,Stream", "", ""))
+                        .draft(patterns(order, ""));
+        if (draft.yaml().isEmpty()) {
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    "nothing to mirror. " + String.join("\n", draft.notes()),
+                    "name other topics, or mend the listed causes");
+        }
+        return draft;
+    }
+
+    private static MirrorDraft ofHadron(Call call, Order order, List<StreamPattern> patterns) {
         call.say("Asking " + order.link() + " for its streams.");
         boolean survives = call.admin().status().featureLevel() >= FeatureLevel.SURVIVAL;
         if ((order.pipelines() || order.connectors()) && !survives) {
@@ -79,7 +117,7 @@ public final class Mirroring {
                     "nothing to mirror. " + yaml.notes().getFirst(),
                     "check that the command runs on the right cluster");
         }
-        return yaml;
+        return new MirrorDraft(yaml.json(), yaml.notes(), List.of());
     }
 
     /**
@@ -89,22 +127,16 @@ public final class Mirroring {
      */
     public static Report<MirrorResult> apply(
             Call call, Order order, boolean dryRun, Consumer<List<String>> confirm) {
-        Report<String> yaml = documents(call, order);
-        ChangeSet changes = ChangeSet.of("link mirror", yaml.json()).withTakeOver(order.takeOver());
+        MirrorDraft draft = draft(call, order);
+        ChangeSet changes =
+                ChangeSet.of("link mirror", draft.yaml()).withTakeOver(order.takeOver());
         List<Change> losing =
                 call.admin().plan(changes).changes().stream().filter(Change::losesData).toList();
         List<String> losers = losing.stream().map(change -> change.object().toString()).toList();
-        if (!losers.isEmpty() && !order.allowDataLoss()) {
-            throw new OperationFailure(
-                            FailureKind.CONFLICT,
-                            losers.getFirst()
-                                    + (losers.size() == 1
-                                            ? ""
-                                            : " and " + (losers.size() - 1) + " more")
-                                    + " would be replaced: "
-                                    + losing.getFirst().loss(),
-                            "narrow the patterns, or see all losses with --allow-data-loss --dry-run")
-                    .because(FailureCause.MIRROR_LOSSES, "");
+        boolean refused = !losers.isEmpty() && !order.allowDataLoss();
+        // One conflict must not hide the other omissions from a dry run.
+        if (refused && (!dryRun || draft.omissions().isEmpty())) {
+            throw refusal(losing);
         }
         if (!losers.isEmpty() && !dryRun) {
             confirm.accept(
@@ -115,13 +147,31 @@ public final class Mirroring {
                 dryRun
                         ? ChangeOperations.plan(call, changes)
                         : ChangeOperations.apply(call, changes);
-        MirrorResult result = new MirrorResult(report.json(), yaml.notes());
-        return new Report<>(result, report.notes(), report.shortfall(), report.failure())
-                .withNoteIf(!yaml.notes().isEmpty(), String.join("\n", yaml.notes()));
+        MirrorResult result = new MirrorResult(report.json(), draft.warnings(), draft.omissions());
+        Report<MirrorResult> whole =
+                new Report<>(result, report.notes(), report.shortfall(), report.failure())
+                        .withNoteIf(!draft.notes().isEmpty(), String.join("\n", draft.notes()));
+        return refused ? whole.withFailure(refusal(losing)) : whole;
     }
 
-    static void requireLink(Call call, String link) {
+    private static OperationFailure refusal(List<Change> losing) {
+        return new OperationFailure(
+                        FailureKind.CONFLICT,
+                        losing.getFirst().object()
+                                + (losing.size() == 1
+                                        ? ""
+                                        : " and " + (losing.size() - 1) + " more")
+                                + " would be replaced: "
+                                + losing.getFirst().loss(),
+                        "narrow the patterns, or see all losses with --allow-data-loss --dry-run")
+                .because(FailureCause.MIRROR_LOSSES, "");
+    }
+
+    /** Fails if the link does not exist. */
+    static boolean leadsToKafka(Call call, String link) {
         ObjectNames.check("link", link, Names.objectProblem(link));
-        ObjectOperations.get(call, List.of(new ObjectRef("Link", "", link)));
+        ObjectInfo stored =
+                ObjectOperations.get(call, List.of(new ObjectRef("Link", "", link))).getFirst();
+        return LinkSpec.leadsToKafka(DocumentViews.of(stored).spec().text(LinkFields.URL));
     }
 }

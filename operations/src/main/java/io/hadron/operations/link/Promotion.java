@@ -3,6 +3,7 @@ package io.hadron.operations.link;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.KafkaFacts;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.client.internal.admin.PromoteCalls;
@@ -54,11 +55,19 @@ public final class Promotion {
     private PromotionRisks risks = new PromotionRisks(List.of());
     private List<PipelineRisks> pipelines = List.of();
 
-    private Promotion(Call call, Order order) {
+    private final boolean fromKafka;
 
+    /** Kafka's clients before the last copy of their offsets; null unless a Kafka answers. */
+    private @Nullable KafkaFacts copiedClients;
+
+    private @Nullable KafkaRisks kafka;
+
+    private Promotion(Call call, Order order) {
+        this.fromKafka = Mirroring.leadsToKafka(call, order.link());
         this.call = call;
         this.order = order;
-        this.chosen = new ChosenMirrors(order, call.admin().get(ChosenMirrors.KINDS, "", ""));
+        this.chosen =
+                new ChosenMirrors(order, call.admin().get(ChosenMirrors.KINDS, "", ""), fromKafka);
         this.mirrors = chosen.streams;
     }
 
@@ -70,7 +79,6 @@ public final class Promotion {
      */
     public static Report<PromotionResult> run(
             Call call, Order order, Consumer<PromotionResult> confirm) {
-        Mirroring.requireLink(call, order.link());
         return new Promotion(call, order).run(confirm);
     }
 
@@ -116,16 +124,27 @@ public final class Promotion {
                                     + SourceCheck.LABEL
                                     + ": checked}"));
         }
-        return isSafe() || order.acceptLoss()
-                ? report
-                : report.withFailure(
-                        OperationFailure.failed(
-                                "the mirrors are promoted, but their source has grown meanwhile, or did not answer again",
-                                "stop its producers, and save the listed offsets there with hadron peek"));
+        return isSafe() || order.acceptLoss() ? report : report.withFailure(lateChange());
+    }
+
+    private OperationFailure lateChange() {
+        return fromKafka
+                ? OperationFailure.failed(
+                        "the mirrors are promoted, but their source has got records or offsets meanwhile, or did not answer again",
+                        "stop its clients. If none has written here yet, copy each listed topic anew: hadron link mirror "
+                                + order.link()
+                                + " TOPIC --groups --allow-data-loss")
+                : OperationFailure.failed(
+                        "the mirrors are promoted, but their source has grown meanwhile, or did not answer again",
+                        "stop its producers, and save the listed offsets there with hadron peek");
     }
 
     private void compare() {
         List<MirrorRow> second = probe();
+        if (fromKafka && second.stream().anyMatch(row -> row.sourceEnd() >= 0)) {
+            copiedClients = kafkaClients();
+            second = probe();
+        }
         for (int i = 0;
                 i == 0
                         || (i < COMPARISONS
@@ -142,6 +161,18 @@ public final class Promotion {
         }
     }
 
+    private KafkaFacts kafkaClients() {
+        try {
+            return links().kafkaClients(order.link(), chosen.byTopic().keySet());
+        } catch (HadronException e) {
+            return KafkaFacts.unknown(e.fault().message());
+        }
+    }
+
+    private LinkCalls links() {
+        return ClientTools.of(call.admin()).links();
+    }
+
     private List<PipelineRisks> judge(List<MirrorRow> first, List<MirrorRow> second) {
         return chosen.pipelines.values().stream()
                 .map(each -> new PipelineRisks(each.name(), each.stream(), first, second))
@@ -150,9 +181,7 @@ public final class Promotion {
 
     private List<MirrorRow> probe() {
         List<MirrorRow> status =
-                ClientTools.of(call.admin())
-                        .links()
-                        .status(
+                links().status(
                                 order.link(),
                                 chosen.allMirrors(),
                                 LinkCalls.Probe.SOURCE_AND_PROGRESS);
@@ -186,6 +215,11 @@ public final class Promotion {
     }
 
     private List<String> nextSteps() {
+        if (fromKafka) {
+            return List.of(
+                    "Restart the clients of these topics with this cluster's address and credentials.",
+                    "The source still takes writes, and nothing copies them: withdraw its producers' rights.");
+        }
         List<String> steps = new ArrayList<>();
         pipelines.stream()
                 .filter(PipelineRisks::isPaused)
@@ -214,15 +248,17 @@ public final class Promotion {
         }
         if (risks.reachableSources().isEmpty()) {
             warn(
-                    "the source cannot be compared: its jobs stay behind, and each group, pipeline, schedule or connector that nothing follows here");
+                    fromKafka
+                            ? "the source cannot be compared: its groups may have gone on, and its configs may have changed"
+                            : "the source cannot be compared: its jobs stay behind, and each group, pipeline, schedule or connector that nothing follows here");
             return;
         }
         try {
-            SourceDifferences.of(
-                            chosen,
-                            ClientTools.of(call.admin())
-                                    .links()
-                                    .source(order.link(), risks.reachableSources()))
+            if (fromKafka) {
+                new KafkaTopics(links(), order.link()).differences(chosen).forEach(this::warn);
+                return;
+            }
+            SourceDifferences.of(chosen, links().source(order.link(), risks.reachableSources()))
                     .forEach(this::warn);
         } catch (HadronException e) {
             // A refusal by the source has another code.
@@ -240,11 +276,12 @@ public final class Promotion {
     }
 
     private void askSourceAgain() {
+        if (copiedClients != null) {
+            kafka = new KafkaRisks(chosen, copiedClients, kafkaClients(), risks::ends);
+            kafka.warnings.forEach(this::warn);
+        }
         try {
-            risks.update(
-                    ClientTools.of(call.admin())
-                            .links()
-                            .sourceEnds(order.link(), risks.reachableSources()));
+            risks.update(links().sourceEnds(order.link(), risks.reachableSources()));
         } catch (HadronException e) {
             warn("the source's ends are unknown: " + e.getMessage());
             risks.update(Map.of());
@@ -252,6 +289,10 @@ public final class Promotion {
     }
 
     private String advice() {
+        String remedy = kafka == null ? null : kafka.advice();
+        if (remedy != null) {
+            return remedy;
+        }
         for (PipelineRisks pipeline : pipelines) {
             String advice = pipeline.advice();
             if (advice != null) {
@@ -273,6 +314,7 @@ public final class Promotion {
         return chosen.allMirrors().stream()
                 .filter(name ->
                         !risks.isSafe(name)
+                                || (kafka != null && !kafka.isSafe(name))
                                 || pipelines.stream()
                                         .anyMatch(each ->
                                                 each.input.equals(name) && each.risk() != null))
@@ -314,6 +356,12 @@ public final class Promotion {
             Long mayRepeat = fresh ? Long.valueOf(0) : unfinished(QualifiedName.parse(name));
             groups.add(new PromotionResult.Group(name, stream, fresh, mayRepeat));
         });
+        if (kafka != null) {
+            // The offsets on a mirror that is behind are cut to its end.
+            kafka.groups.stream()
+                    .filter(group -> !group.fresh() || risks.isSafe(group.stream()))
+                    .forEach(groups::add);
+        }
         mirrors.forEach((stream, mirror) -> {
             if (mirror.followsKafkaGroups() && !risks.isSafe(stream)) {
                 groups.add(new PromotionResult.Group("kafka:*", stream, false, null));

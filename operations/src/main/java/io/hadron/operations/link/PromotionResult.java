@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     earlier
  * @param streams the chosen mirrors, as namespace/name
  * @param partitions of these mirrors, and of the streams of their connectors
- * @param groups the following groups
+ * @param groups the following groups, or those of a Kafka
  * @param pipelines the following pipelines
  * @param schedules the following schedules
  * @param connectors the following connectors

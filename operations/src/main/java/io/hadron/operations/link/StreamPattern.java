@@ -1,6 +1,7 @@
 package io.hadron.operations.link;
 
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Owned;
@@ -34,6 +35,15 @@ record StreamPattern(String namespace, String name) {
                 && matches(name, ref.name());
     }
 
+    /** Without a namespace, the pattern is one of Kafka's names. */
+    boolean matchesTopic(String topic) {
+        if (namespace.isEmpty()) {
+            return matches(name, topic);
+        }
+        KafkaNames.Scoped parts = KafkaNames.split(topic);
+        return matches(namespace, parts.namespace().value()) && matches(name, parts.name());
+    }
+
     /** A regular expression could take exponential time. */
     private static boolean matches(String pattern, String text) {
         String[] parts = pattern.split("\\*", -1);
@@ -53,6 +63,6 @@ record StreamPattern(String namespace, String name) {
 
     @Override
     public String toString() {
-        return namespace + "/" + name;
+        return namespace.isEmpty() ? name : namespace + "/" + name;
     }
 }

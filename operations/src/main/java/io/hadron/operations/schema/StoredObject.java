@@ -38,7 +38,7 @@ public record StoredObject(
 
     public static StoredObject of(ObjectInfo info, DocumentView document) {
         SpecView spec = document.spec();
-        if (spec.has(StreamFields.MIRROR_STREAM)) {
+        if (spec.has(StreamFields.MIRROR_LINK)) {
             // The document of a mirror lacks the values that follow its source.
             ObjectFacts facts = ObjectFacts.of(info);
             spec =

@@ -5,12 +5,14 @@ import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.FollowerStatus;
+import io.hadron.proto.wire.LinkKafkaQuestion;
 import io.hadron.proto.wire.LinkProbe;
 import io.hadron.proto.wire.LinkSourceRequest;
 import io.hadron.proto.wire.LinkSourceResponse;
 import io.hadron.proto.wire.LinkStatusRequest;
 import io.hadron.proto.wire.LinkStatusResponse;
 import io.hadron.proto.wire.MirrorStatus;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +92,31 @@ public final class LinkCalls {
                     .forEach(of -> ends.put(of.getStream(), of.getEndsList()));
         }
         return ends;
+    }
+
+    /** Lists the topics of a Kafka. */
+    public List<String> kafkaNames(String link) {
+        return askKafka(link, LinkKafkaQuestion.newBuilder().setNames(true)).names();
+    }
+
+    public KafkaFacts kafkaTopics(String link, Collection<String> topics) {
+        return askKafka(link, LinkKafkaQuestion.newBuilder().addAllTopics(topics));
+    }
+
+    /** Finds the groups and open transactions of these topics, and lists all topics. */
+    public KafkaFacts kafkaClients(String link, Collection<String> topics) {
+        return askKafka(
+                link, LinkKafkaQuestion.newBuilder().setNames(true).addAllClientsOf(topics));
+    }
+
+    /** Finds the rights, users and settings that stay behind. */
+    public KafkaFacts kafkaCluster(String link) {
+        return askKafka(link, LinkKafkaQuestion.newBuilder().setCluster(true));
+    }
+
+    private KafkaFacts askKafka(String link, LinkKafkaQuestion.Builder question) {
+        return KafkaFacts.of(
+                ask(link, LinkSourceRequest.newBuilder().setKafka(question)).getKafka());
     }
 
     private LinkSourceResponse ask(String link, LinkSourceRequest.Builder request) {

@@ -18,7 +18,9 @@ import java.util.List;
 /** The routes of {@code hadron link mirror} and {@code promote}. */
 final class LinkRoutes {
     private static final Param<String> PATTERN =
-            Param.text("pattern", "Streams of the source, such as shop/*.").required().repeated();
+            Param.text("pattern", "Streams of the source, such as shop/*, or topics of a Kafka.")
+                    .required()
+                    .repeated();
     private static final Param<Boolean> GROUPS =
             Param.flag("groups", "Also follow their groups, and mirror their dead letters.");
     private static final Param<Boolean> PIPELINES =

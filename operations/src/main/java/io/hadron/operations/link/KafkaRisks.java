@@ -1,0 +1,202 @@
+package io.hadron.operations.link;
+
+import io.hadron.client.internal.admin.KafkaFacts;
+import io.hadron.core.model.KafkaGroupName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the clients of a Kafka for a promotion. The copied offsets are final if they were the same
+ * before and after their copy, and no member at the source has records left to read.
+ */
+final class KafkaRisks {
+    private record Place(String group, String topic) {}
+
+    final Set<String> warnings = new LinkedHashSet<>();
+    final List<PromotionResult.Group> groups = new ArrayList<>();
+
+    private final ChosenMirrors chosen;
+    private final Map<String, List<ComparedObject>> mirrors;
+    private final Function<String, List<Long>> ends;
+    private final Map<Place, Map<Integer, Long>> copied = new HashMap<>();
+    private final Set<String> unsafe = new HashSet<>();
+    private @Nullable String advice;
+
+    /**
+     * @param before the clients before the last copy of their offsets
+     * @param ends those of a mirror, by partition
+     */
+    KafkaRisks(
+            ChosenMirrors chosen,
+            KafkaFacts before,
+            KafkaFacts now,
+            Function<String, List<Long>> ends) {
+        this.chosen = chosen;
+        this.mirrors = chosen.byTopic();
+        this.ends = ends;
+        for (KafkaFacts.Group group : before.groups()) {
+            group.reads()
+                    .forEach(each ->
+                            copied.put(new Place(group.id(), each.topic()), each.offsets()));
+        }
+        checkKnown(before.groupsProblem());
+        checkKnown(now.groupsProblem());
+        now.transactions().forEach(this::check);
+        NavigableSet<String> topics = new TreeSet<>(now.names());
+        now.groups().forEach(group -> check(group, KafkaTopics.stateOf(group.id(), topics)));
+        Omission.of(now.omissions()).forEach(each -> warnings.add(each.line()));
+    }
+
+    boolean isSafe(String stream) {
+        return !unsafe.contains(stream);
+    }
+
+    /** Returns the remedy for the first risk; null = there is none. */
+    @Nullable String advice() {
+        return advice;
+    }
+
+    private void checkKnown(String problem) {
+        if (problem.isEmpty()) {
+            return;
+        }
+        warnings.add("the source's groups are unknown: " + problem);
+        chosen.streams.values().stream()
+                .filter(ComparedObject::followsKafkaGroups)
+                .forEach(mirror ->
+                        refuse(
+                                mirror,
+                                "check the source, let the link's user describe its groups, and repeat the command"));
+    }
+
+    private void check(KafkaFacts.Transaction open) {
+        warnings.add(
+                (open.id().isEmpty() ? "a transaction" : "the transaction of " + open.id())
+                        + " is open in "
+                        + open.topic()
+                        + "/"
+                        + open.partition()
+                        + " from offset "
+                        + open.firstOffset());
+        for (ComparedObject mirror : mirrors.getOrDefault(open.topic(), List.of())) {
+            refuse(
+                    mirror,
+                    "stop the source's producers, and repeat the command. Kafka aborts the transaction of a dead producer after its transaction.timeout.ms");
+        }
+    }
+
+    private void check(KafkaFacts.Group group, List<String> state) {
+        List<String> lost = state.stream().filter(topic -> !chosen.hasCopyOf(topic)).toList();
+        SortedSet<String> others = new TreeSet<>(state);
+        for (KafkaFacts.Reading reading : group.reads()) {
+            others.add(reading.topic());
+            for (ComparedObject mirror : mirrors.getOrDefault(reading.topic(), List.of())) {
+                check(group, reading, mirror);
+                if (!lost.isEmpty() && mirror.followsKafkaGroups()) {
+                    warnings.add(
+                            "the Streams job "
+                                    + group.id()
+                                    + " would lose its state: there is no mirror of "
+                                    + Omission.some(lost));
+                    refuse(
+                            mirror,
+                            "add these topics with: hadron link mirror "
+                                    + chosen.link()
+                                    + " "
+                                    + reading.topic()
+                                    + " --groups");
+                }
+            }
+        }
+        others.removeIf(topic -> mirrors.containsKey(topic) || chosen.wasPromoted(topic));
+        List<String> staying = others.stream().filter(chosen::hasCopyOf).toList();
+        if (!staying.isEmpty()) {
+            warnings.add(
+                    "the group "
+                            + group.id()
+                            + " also uses "
+                            + Omission.some(staying)
+                            + ", still mirrored: "
+                            + (state.stream().anyMatch(staying::contains)
+                                    ? "a Streams job cannot run here until its own topics are promoted too"
+                                    : "stop all its members at the source, and wait for caught-up, before one starts here"));
+        }
+        others.removeIf(topic -> chosen.hasCopyOf(topic) || lost.contains(topic));
+        if (!others.isEmpty()) {
+            warnings.add(
+                    "the group "
+                            + group.id()
+                            + " also reads topics without a mirror: "
+                            + Omission.some(others));
+        }
+    }
+
+    private void check(KafkaFacts.Group group, KafkaFacts.Reading reading, ComparedObject mirror) {
+        String subject = "the group " + group.id();
+        if (group.members() > 0) {
+            warnings.add(
+                    subject
+                            + " still has "
+                            + group.members()
+                            + (group.members() == 1 ? " member" : " members")
+                            + " at the source");
+        }
+        if (!mirror.followsKafkaGroups()) {
+            if (!reading.offsets().isEmpty()) {
+                warnings.add(
+                        "the offsets of "
+                                + subject
+                                + " on "
+                                + reading.topic()
+                                + " are not copied: link mirror --groups follows them");
+            }
+            return;
+        }
+        Map<Integer, Long> offsets =
+                copied.getOrDefault(new Place(group.id(), reading.topic()), Map.of());
+        boolean moved = !offsets.equals(reading.offsets());
+        long unread = unread(offsets, ends.apply(mirror.name()));
+        boolean fresh = !moved && !(reading.assigned() && unread > 0);
+        if (moved) {
+            warnings.add(subject + " still commits offsets at the source");
+        }
+        if (!fresh) {
+            refuse(
+                    mirror,
+                    "stop "
+                            + subject
+                            + " at the source, and repeat the command. A member that does not leave, as with Kafka Streams, counts until its session.timeout.ms is over");
+        }
+        boolean bounded = offsets.keySet().containsAll(reading.offsets().keySet());
+        groups.add(
+                new PromotionResult.Group(
+                        new KafkaGroupName(group.id()).qualified(),
+                        mirror.name(),
+                        fresh,
+                        bounded ? Long.valueOf(fresh ? 0 : unread) : null));
+    }
+
+    private static long unread(Map<Integer, Long> offsets, List<Long> ends) {
+        return offsets.entrySet().stream()
+                .filter(each -> each.getKey() < ends.size())
+                .mapToLong(each -> Math.max(0, ends.get(each.getKey()) - each.getValue()))
+                .sum();
+    }
+
+    private void refuse(ComparedObject mirror, String remedy) {
+        unsafe.add(mirror.name());
+        if (advice == null) {
+            advice = remedy;
+        }
+    }
+}
