@@ -39,6 +39,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.hadron</groupId>
       <artifactId>hadron-kafka-gateway</artifactId>
       <version>${project.version}</version>

@@ -1,0 +1,241 @@
+package io.hadron.links.survey;
+
+import static io.hadron.links.survey.KafkaSurvey.await;
+
+import io.hadron.server.config.KafkaConfig;
+import io.hadron.server.config.ServerConfig;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.DelegationTokenDisabledException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.UnsupportedByAuthenticationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+
+/** Finds the rights, users, quotas and settings of a Kafka that no link copies. */
+final class ClusterSurvey {
+    private final KafkaSurvey survey;
+    private final ServerConfig config;
+    private final Map<String, String> broker = new HashMap<>();
+
+    ClusterSurvey(KafkaSurvey survey, ServerConfig config) {
+        this.survey = survey;
+        this.config = config;
+    }
+
+    void add() {
+        if (!config.kafka().enabled()) {
+            survey.omit(
+                    "broker",
+                    "listeners",
+                    "Kafka's clients and the offsets of groups need kafka.enabled on every node here");
+        }
+        check("ACLs", "Describe", this::addAcls);
+        check("users", "Describe", this::addUsers);
+        check("delegation tokens", "Describe", this::addTokens);
+        check("transactional ids", "Describe", this::addTransactionalIds);
+        check("quotas", "DescribeConfigs", this::addQuotas);
+        check("configs of groups", "DescribeConfigs", this::addGroupConfigs);
+        check("configs of brokers", "DescribeConfigs", this::addBroker);
+    }
+
+    private void check(String subject, String right, Runnable part) {
+        try {
+            part.run();
+        } catch (SecurityDisabledException
+                | DelegationTokenDisabledException
+                | UnsupportedByAuthenticationException _) {
+            // The source has none of these.
+        } catch (AuthorizationException _) {
+            survey.omit("unchecked", subject, "the link's user lacks " + right + " on the cluster");
+        } catch (UnsupportedVersionException _) {
+            survey.omit("unchecked", subject, "this version of Kafka does not list them");
+        } catch (KafkaException e) {
+            survey.omit("unchecked", subject, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void addAcls() {
+        await(survey.admin.describeAcls(AclBindingFilter.ANY).values()).stream()
+                .collect(
+                        Collectors.groupingBy(
+                                acl -> acl.entry().principal(), Collectors.counting()))
+                .forEach((principal, count) ->
+                        survey.omit(
+                                "acl",
+                                principal,
+                                (count == 1 ? "its ACL is" : "its " + count + " ACLs are")
+                                        + " not copied: apply a Role"));
+    }
+
+    private void addUsers() {
+        await(survey.admin.describeUserScramCredentials().users())
+                .forEach(user ->
+                        survey.omit(
+                                "user",
+                                user,
+                                "its password is not copied: create a token, and use that as the password"));
+    }
+
+    private void addTokens() {
+        await(survey.admin.describeDelegationToken().delegationTokens())
+                .forEach(token ->
+                        survey.omit(
+                                "user",
+                                token.tokenInfo().ownerAsString(),
+                                "its delegation tokens are not copied: create a token"));
+    }
+
+    private void addTransactionalIds() {
+        int count = await(survey.admin.listTransactions().all()).size();
+        if (count > 0) {
+            survey.omit(
+                    "broker",
+                    "transactional ids",
+                    "the source knows "
+                            + count
+                            + ". Producers begin anew here: end their transactions, and stop Flink with a savepoint");
+        }
+    }
+
+    private void addQuotas() {
+        await(survey.admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
+                .forEach((entity, limits) ->
+                        limits.forEach((name, value) ->
+                                survey.omit(
+                                        "quota",
+                                        text(entity),
+                                        name
+                                                + "="
+                                                + BigDecimal.valueOf(value)
+                                                        .stripTrailingZeros()
+                                                        .toPlainString()
+                                                + " is not copied: give a Role a quota")));
+    }
+
+    private static String text(ClientQuotaEntity entity) {
+        return new TreeMap<>(entity.entries())
+                .entrySet().stream()
+                        .map(part ->
+                                part.getKey()
+                                        + "="
+                                        + Objects.requireNonNullElse(part.getValue(), "<default>"))
+                        .collect(Collectors.joining(","));
+    }
+
+    private void addGroupConfigs() {
+        var types = Set.of(ConfigResource.Type.GROUP, ConfigResource.Type.CLIENT_METRICS);
+        for (ConfigResource each :
+                await(
+                        survey.admin
+                                .listConfigResources(types, new ListConfigResourcesOptions())
+                                .all())) {
+            if (each.type() == ConfigResource.Type.GROUP) {
+                survey.omit(
+                        "group",
+                        each.name(),
+                        "its configs are not copied: set them with kafka-configs");
+            } else {
+                survey.omit("broker", each.name(), "client telemetry is not offered");
+            }
+        }
+    }
+
+    /** Compares the settings that clients notice. One broker stands for all. */
+    private void addBroker() {
+        List<ConfigResource> first =
+                await(survey.admin.describeCluster().nodes()).stream()
+                        .limit(1)
+                        .map(node ->
+                                new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
+                        .toList();
+        await(survey.admin.describeConfigs(first).all()).values().stream()
+                .flatMap(configs -> configs.entries().stream())
+                .filter(entry -> entry.value() != null)
+                .forEach(entry -> broker.put(entry.name(), entry.value()));
+        KafkaConfig own = config.kafka();
+        int partitions =
+                own.defaultPartitions() == 1
+                        ? config.cluster().defaultPartitions()
+                        : own.defaultPartitions();
+        compare(
+                "auto.create.topics.enable",
+                value -> Boolean.parseBoolean(value) != own.autoCreate(),
+                "kafka.autoCreate");
+        compare(
+                "num.partitions",
+                value -> Long.parseLong(value) != partitions,
+                "kafka.defaultPartitions");
+        compare(
+                "offsets.retention.minutes",
+                value -> Long.parseLong(value) > own.offsetsRetention().toMinutes(),
+                "kafka.offsetsRetention");
+        compare(
+                "transaction.max.timeout.ms",
+                value -> Long.parseLong(value) > own.maxTransactionTimeout().toMillis(),
+                "kafka.maxTransactionTimeout");
+        Stream.of("log.retention.ms", "log.retention.minutes", "log.retention.hours")
+                .filter(broker::containsKey)
+                .findFirst()
+                .ifPresent(name -> compareDefault(name, "-1", "retention.ms"));
+        compareDefault("log.retention.bytes", "-1", "retention.bytes");
+        compareDefault("log.cleanup.policy", "delete", "cleanup.policy");
+        compareDefault("log.message.timestamp.type", "CreateTime", "message.timestamp.type");
+        compareDefault("message.max.bytes", "1048588", "max.message.bytes");
+        omitIf(
+                "delete.topic.enable",
+                "false"::equals,
+                "whoever may manage a topic here may delete it");
+        for (String name :
+                List.of(
+                        "create.topic.policy.class.name",
+                        "alter.config.policy.class.name",
+                        "client.quota.callback.class")) {
+            omitIf(name, value -> !value.isEmpty(), "plugins of Kafka's brokers do not run here");
+        }
+        omitIf(
+                "replica.selector.class",
+                value -> !value.isEmpty(),
+                "clients read from leaders only");
+        omitIf(
+                "sasl.kerberos.service.name",
+                value -> !value.isEmpty(),
+                "Kerberos is not offered: use tokens");
+    }
+
+    private void compare(String name, Predicate<String> differs, String setting) {
+        omitIf(name, differs, "differs here: set " + setting);
+    }
+
+    private void compareDefault(String name, String usual, String topicConfig) {
+        omitIf(
+                name,
+                value ->
+                        !value.equals(usual)
+                                && !config.kafka().topicDefaults().containsKey(topicConfig),
+                "mirrors get it, but later topics do not: set "
+                        + topicConfig
+                        + " in kafka.topicDefaults");
+    }
+
+    private void omitIf(String name, Predicate<String> applies, String reason) {
+        String value = broker.get(name);
+        if (value != null && applies.test(value)) {
+            survey.omit("broker", name + "=" + value, reason);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.hadron.links.survey;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.proto.wire.LinkKafkaQuestion;
+import io.hadron.proto.wire.LinkKafkaSurvey;
+import io.hadron.server.config.ServerConfig;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.InterruptException;
+
+/** One answer about a Kafka, while its parts are collected. Blocks, and throws Kafka's errors. */
+public final class KafkaSurvey {
+    final Admin admin;
+    final LinkKafkaSurvey.Builder found = LinkKafkaSurvey.newBuilder();
+
+    private KafkaSurvey(Admin admin) {
+        this.admin = admin;
+    }
+
+    public static LinkKafkaSurvey answer(
+            Admin admin, ServerConfig config, MetadataView view, LinkKafkaQuestion question) {
+        KafkaSurvey survey = new KafkaSurvey(admin);
+        if (question.getNames()) {
+            survey.found.addAllNames(
+                    await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
+        }
+        new TopicSurvey(survey, config, view).add(question.getTopicsList());
+        if (question.getClientsOfCount() > 0) {
+            Set<String> topics = Set.copyOf(question.getClientsOfList());
+            new GroupSurvey(survey, topics).add();
+            new TransactionSurvey(survey).add(topics);
+        }
+        if (question.getCluster()) {
+            new ClusterSurvey(survey, config).add();
+        }
+        return survey.found.build();
+    }
+
+    void omit(String kind, String name, String reason) {
+        omit(kind, name, reason, "");
+    }
+
+    void omit(String kind, String name, String reason, String topic) {
+        found.addOmissionsBuilder().setKind(kind).setName(name).setReason(reason).setTopic(topic);
+    }
+
+    /** The client's own time limit ends the wait. */
+    static <T> T await(KafkaFuture<T> answer) {
+        try {
+            return answer.get();
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof KafkaException known ? known : new KafkaException(e);
+        }
+    }
+}
