@@ -51,7 +51,7 @@ final class ClusterModel {
         long markedTerms =
                 seed % 2 != 0 ? 0 : seed % 4 == 0 ? Long.MAX_VALUE : 1 + random.nextInt(8);
         TermKind ownKind = seed % 8 < 5 ? TermKind.BATCH : TermKind.OWN_MARK;
-        writes = markedTerms == 0 && !ownKind.isMarked() ? 12 : random.nextInt(13);
+        writes = markedTerms == 0 ? 12 : random.nextInt(13);
         controller = new ControllerModel(random, NODES, markedTerms, ownKind);
         audit = new CommitAudit(controller, nodes);
         for (int i = 1; i <= NODES; i++) {
