@@ -48,6 +48,12 @@ final class CopyCursor {
     private long next;
 
     /**
+     * The first offset of a dense source when the copy began. A later trim may be a mistake, which
+     * the copy must survive.
+     */
+    private long start;
+
+    /**
      * @throws IllegalArgumentException if the request begins beyond the proof
      */
     CopyCursor(StreamController partition, CopyOpenRequest request, Continuity proof) {
@@ -88,6 +94,7 @@ final class CopyCursor {
     private void noteBeginning() {
         if (next == 0) {
             cleanEnd = commonMark();
+            start = isDense() ? partition.firstOffset() : 0;
         }
     }
 
@@ -173,6 +180,7 @@ final class CopyCursor {
                 .setOffset(from)
                 .setNext(next)
                 .setLowMark(partition.visible().first())
+                .setStart(start)
                 .setDecidedEnd(partition.visible().readableEnd(next))
                 .setCommittedEnd(partition.log().committedEnd())
                 .setCommonMark(commonMark())

@@ -5,7 +5,7 @@ package io.hadron.client.internal.copy;
  *
  * @param decidedEnd the committed end, or the first batch of an open transaction that the copy
  *     lacks
- * @param start of a dense stream: the records below it were deleted on request
+ * @param start of a dense stream: its first offset, if the copy began in this channel; otherwise 0
  * @param neverWritten whether an end of 0 is that of an empty stream, and not of a mirror that has
  *     copied nothing
  */
