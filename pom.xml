@@ -60,12 +60,15 @@
     <!-- Versions that resolve as whole families; see docs/dependencies.md before raising one. -->
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <avro.version>1.12.2</avro.version>
     <awaitility.version>4.3.0</awaitility.version>
     <aws.version>2.59.7</aws.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
+    <google-protos.version>2.85.0</google-protos.version>
+    <gson.version>2.15.0</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <htm.version>3.1.1</htm.version>
     <jackson.version>2.22.4</jackson.version>
@@ -108,6 +111,10 @@
     <inter.version>5.2.5</inter.version>
     <jetbrains-mono.version>4.5.11</jetbrains-mono.version>
     <lucide.version>0.468.0</lucide.version>
+    <wire.version>7.2.2</wire.version>
+    <!-- The versions that this Wire names. -->
+    <okio.version>3.18.2</okio.version>
+    <kotlin.version>2.0.21</kotlin.version>
     <zstd.version>1.5.7-28</zstd.version>
 
     <!-- A module may add Error Prone options of its own here, for instance -Xep:FutureReturnValueIgnored:OFF. -->
@@ -280,6 +287,76 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+        <!-- Beyond Jackson and SLF4J, its libraries compress container files. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java-util</artifactId>
+        <version>${protobuf.version}</version>
+        <!-- It needs only protobuf-java and Gson. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
+        <!-- Annotations only. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-schema-jvm</artifactId>
+        <version>${wire.version}</version>
+        <!-- The parser needs only the next three; the rest generates code. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-runtime-jvm</artifactId>
+        <version>${wire.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.okio</groupId>
+        <artifactId>okio-jvm</artifactId>
+        <version>${okio.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>${kotlin.version}</version>
+        <!-- Its annotations.jar would replace that of the AWS SDK. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>
