@@ -20,6 +20,7 @@ import io.hadron.client.internal.admin.DiskCalls;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.PartitionHistory;
 import io.hadron.client.internal.admin.PromoteCalls;
+import io.hadron.client.internal.admin.RegistryCalls;
 import io.hadron.client.internal.admin.SourceCalls;
 import io.hadron.client.internal.consume.SubscriptionRequest;
 import io.hadron.client.internal.copy.Copies;
@@ -91,6 +92,10 @@ public final class ClientTools {
     /** For a client that is connected to the source of a link. */
     public SourceCalls linkSource() {
         return new SourceCalls(admin.lane());
+    }
+
+    public RegistryCalls registry() {
+        return new RegistryCalls(admin.lane());
     }
 
     public PromoteCalls promotions() {

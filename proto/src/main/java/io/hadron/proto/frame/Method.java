@@ -211,7 +211,10 @@ public enum Method {
     /** ScheduleRequest, SchedulePauseResponse. */
     SCHEDULE_RESUME(162),
     /** ScheduleRequest, ScheduleTriggerResponse. */
-    SCHEDULE_TRIGGER(163);
+    SCHEDULE_TRIGGER(163),
+
+    /** RegistryReadRequest, RegistryReadResponse. */
+    REGISTRY_READ(170);
 
     private static final Method[] BY_NUMBER;
 

@@ -15,6 +15,8 @@ public record ServerConfig(
         @Section("The port for Kafka's clients. It shares listen.tls and the limits.")
                 KafkaConfig kafka,
         @Section("Links to other clusters.") LinksConfig links,
+        @Section("The schema registry with which the console and the commands decode records.")
+                SchemaRegistryConfig schemaRegistry,
         @Section("The network between the nodes.") PeerConfig peer,
         @Section("The pace at which replicas that are behind catch up.")
                 ReplicationConfig replication,

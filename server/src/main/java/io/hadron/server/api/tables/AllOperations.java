@@ -11,6 +11,7 @@ import io.hadron.server.api.credential.AccessOperations;
 import io.hadron.server.api.kafkagroup.KafkaGroupOperations;
 import io.hadron.server.api.link.LinkOperations;
 import io.hadron.server.api.progress.ProgressOperations;
+import io.hadron.server.api.registry.RegistryOperations;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,7 +27,8 @@ public final class AllOperations {
                             BackupOperations.TABLE,
                             KafkaGroupOperations.TABLE,
                             LinkOperations.TABLE,
-                            ProgressOperations.TABLE)
+                            ProgressOperations.TABLE,
+                            RegistryOperations.TABLE)
                     .flatMap(Table::rows)
                     .toList();
 

@@ -41,7 +41,8 @@ final class Sights {
                                             "client", "control", "core", "proto", "raft", "server",
                                             "storage")),
                             Map.entry("spring", List.of("client", "proto")),
-                            // Of the server, it calls the certificate authority and the log queue.
+                            // Of the server, it calls the certificate authority, the log queue and
+                            // the client of schema registries.
                             Map.entry(
                                     "cli",
                                     List.of(
@@ -54,6 +55,7 @@ final class Sights {
                                             "proto",
                                             "server.certs",
                                             "server.logging",
+                                            "server.registry",
                                             "plugin",
                                             "worker")),
                             Map.entry("plugin", List.of("client")),
@@ -153,6 +155,8 @@ final class Sights {
                                     List.of(
                                             "io.hadron.kafka..",
                                             "io.hadron.kafkaplugin",
+                                            "io.hadron.links.kafka",
+                                            "io.hadron.links.survey",
                                             "io.hadron.cli.demo.kafka",
                                             "io.hadron.bench.cost.work",
                                             "io.hadron.bench.kafka",
@@ -167,6 +171,8 @@ final class Sights {
                                             "io.hadron.server.auth..",
                                             "io.hadron.server.certs",
                                             "io.hadron.server.nodekey")),
+                            Map.entry("org.apache.avro..", List.of("io.hadron.operations.decode")),
+                            Map.entry("com.squareup..", List.of("io.hadron.operations.decode")),
                             Map.entry("com.cronutils..", List.of("io.hadron.ddl")),
                             Map.entry("org.snakeyaml..", List.of("io.hadron.ddl..")),
                             Map.entry("com.github.luben..", List.of("io.hadron.proto..")),

@@ -230,6 +230,9 @@ final class Walls {
                 // It dials issuers, not nodes, and trusts only what their documents say.
                 .and()
                 .doNotHaveFullyQualifiedName("io.hadron.server.oidc.IssuerHttp")
+                // It dials the schema registry, with TLS settings of its own.
+                .and()
+                .doNotHaveFullyQualifiedName("io.hadron.server.registry.RegistryHttp")
                 .should(new SocketCondition())
                 .because("a rule for connections, such as encryption, must reach every port");
     }
