@@ -454,6 +454,10 @@ export interface DeadLetterRow {
   letter: string;
   /** whether a redrive has sent it back */
   state: 'waiting' | 'sent' | 'unknown';
+  /** present if decoding was asked for, and the key names a schema */
+  keySchema?: SchemaNote;
+  /** the same for the value */
+  valueSchema?: SchemaNote;
 }
 
 /** The original of a dead letter. */
@@ -636,7 +640,7 @@ export interface Finding {
   /** critical if work is refused, or data is at risk */
   severity: 'critical' | 'warning';
   /** a stable word for the trouble */
-  kind: 'node-down' | 'no-controller' | 'only-copy' | 'healing-blocked' | 'lost-replicas' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'expiring-certificate';
+  kind: 'node-down' | 'no-controller' | 'only-copy' | 'healing-blocked' | 'lost-replicas' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
   /** such as `Group/shop/billing`, `Node/2` or `Cluster` */
   object: string;
   /** the trouble, for people */
@@ -1230,12 +1234,17 @@ export interface LetterReasonsCount {
 
 /** The spec of the kind Link. */
 export interface LinkSpec {
-  /** Nodes of the source, such as hadron+tls://HOST:PORT,HOST:PORT. */
+  /** Nodes of the source, such as hadron+tls://HOST:PORT,HOST:PORT. Kafka has kafka:// or kafka+tls://. */
   url: string;
-  /** The folder in links.directory with token and ca.pem. Needs TLS. */
+  /** The folder in links.directory with ca.pem, and token or username and password. */
   credentials?: string;
   /** The most bytes that each node copies in a second. At least 1KiB. */
   rate?: string;
+  /** Settings of a link to Kafka. */
+  kafka?: {
+    /** How the link signs in with SASL. By default it does not. */
+    mechanism?: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
+  };
 }
 
 /** The result of checking documents without a cluster. */
@@ -2348,6 +2357,10 @@ export interface RecordPreview {
   valueBytes?: number;
   /** true if the record is too large to be read over HTTP */
   tooLarge?: boolean;
+  /** present if decoding was asked for, and the key names a schema */
+  keySchema?: SchemaNote;
+  /** the same for the value */
+  valueSchema?: SchemaNote;
 }
 
 /** A record of a stream. */
@@ -2668,6 +2681,16 @@ export interface ScheduleStatus {
   skippedFrom: string | null;
 }
 
+/** The schema that a key or value names. */
+export interface SchemaNote {
+  /** the schema's id in the registry */
+  id: number;
+  /** present if the key or value is shown as JSON */
+  format?: 'avro' | 'protobuf' | 'json';
+  /** present if it is shown as bytes: the cause */
+  error?: string;
+}
+
 /** The cluster's progress from open to secured. */
 export interface SecurityReport {
   /** whether all nodes were in the mode required, so that no node starts in a weaker one */
@@ -2949,7 +2972,7 @@ export interface StreamSpec {
     time?: string;
     /** The bytes that each partition keeps. At least 1MiB. */
     size?: string;
-    /** Keeps only the newest record of each key. Cannot be turned off. */
+    /** Keeps only the newest record of each key. */
     compact?: boolean;
     /** How long a replaced record stays after its arrival. */
     compactAfter?: string;
@@ -2960,6 +2983,19 @@ export interface StreamSpec {
   };
   /** The limit for key, value and headers together. At most 100MiB. */
   maxRecordSize?: string;
+  /** Dense offsets start at 0 and have no gaps. Fixed at creation; by default spaced. */
+  offsets?: 'dense' | 'spaced';
+  /** Written by the broker when key compaction is turned off. Cannot be removed. */
+  wasCompacted?: boolean;
+  /** With broker, the time of arrival replaces the producer's timestamp. */
+  timestamps?: 'broker' | 'producer';
+  /** How far a producer's timestamp may lie from the broker's clock. */
+  timestampLimits?: {
+    /** Older records are refused. By default there is no limit. */
+    past?: string;
+    /** Records further ahead are refused. By default 1d; 36525d means no limit. */
+    future?: string;
+  };
   /** How an OutTable stream remembers ids. */
   dedupe?: {
     /** The form of the ids. A change replaces the stream. */
@@ -2975,6 +3011,8 @@ export interface StreamSpec {
     link?: string;
     /** NAMESPACE/NAME or NAME at the source. By default the same name. */
     stream?: string;
+    /** The topic at the source, in place of stream, if the link leads to Kafka. */
+    topic?: string;
     /** Also copies the offsets of Kafka's groups. */
     kafkaGroups?: boolean;
     /** Written by a running restore, in place of link. */

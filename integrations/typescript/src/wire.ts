@@ -238,6 +238,10 @@ export interface RecordPreview {
   valueBytes?: number;
   /** true if the record is too large to be read over HTTP */
   tooLarge?: boolean;
+  /** present if decoding was asked for, and the key names a schema */
+  keySchema?: SchemaNote;
+  /** the same for the value */
+  valueSchema?: SchemaNote;
 }
 
 /** A record of a stream. */
@@ -272,6 +276,16 @@ export interface RecordRow {
 
 /** A text, or Base64 if valueEncoding says so; null = none. Only jsonValues=true brings other JSON. */
 export type RecordValue = string | null | number | boolean | unknown[] | Record<string, unknown>;
+
+/** The schema that a key or value names. */
+export interface SchemaNote {
+  /** the schema's id in the registry */
+  id: number;
+  /** present if the key or value is shown as JSON */
+  format?: 'avro' | 'protobuf' | 'json';
+  /** present if it is shown as bytes: the cause */
+  error?: string;
+}
 
 /** A ticket with one verdict. */
 export interface SettleEntry {

@@ -138,6 +138,17 @@ RecordHeaders: TypeAlias = dict[str, HeaderValue | list[HeaderValue]]
 """The value of each header, or the values of a repeated one."""
 
 
+class SchemaNote(TypedDict):
+    """The schema that a key or value names."""
+
+    id: int
+    """the schema's id in the registry"""
+    format: NotRequired[Literal["avro", "protobuf", "json"]]
+    """present if the key or value is shown as JSON"""
+    error: NotRequired[str]
+    """present if it is shown as bytes: the cause"""
+
+
 class RecordPreview(TypedDict):
     """A record of a stream, or its beginning."""
 
@@ -173,6 +184,10 @@ class RecordPreview(TypedDict):
     """the size of the whole value, if the record is cut; -1 = unknown"""
     tooLarge: NotRequired[bool]
     """true if the record is too large to be read over HTTP"""
+    keySchema: NotRequired[SchemaNote]
+    """present if decoding was asked for, and the key names a schema"""
+    valueSchema: NotRequired[SchemaNote]
+    """the same for the value"""
 
 
 class ReceivedMessage(TypedDict):

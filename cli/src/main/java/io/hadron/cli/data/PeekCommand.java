@@ -7,8 +7,9 @@ import io.hadron.cli.session.Session;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.Peek;
 import io.hadron.operations.data.RecordFilter;
-import io.hadron.operations.data.RecordRow;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.data.Starts;
+import io.hadron.operations.decode.RecordDecoder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,6 +69,8 @@ public final class PeekCommand extends CliCommand {
             description = "Only records before this.")
     private @Nullable String until;
 
+    @Mixin private DecodeFlags decoding = new DecodeFlags();
+
     @Mixin private RecordForm form = new RecordForm();
 
     @Override
@@ -80,8 +83,15 @@ public final class PeekCommand extends CliCommand {
         RecordFilter filter =
                 new RecordFilter(
                         key, type, contains, Starts.checked(session, "--until", until, name));
-        Peek peek = new Peek(session, name, partition, filter);
-        try (RowPrinter<RecordRow> rows = form.printer(session)) {
+        RecordDecoder decoder = decoding.decoder(session, name);
+        // Programs get the stored bytes unless they ask, whatever the node's settings are.
+        if (decoding.isAsked() || form.isForPeople(session)) {
+            form.decode(session, decoder);
+        } else {
+            form.suggestDecoding(session, decoder);
+        }
+        Peek peek = new Peek(session, name, partition, filter.decoding(decoder, false));
+        try (RowPrinter<RecordPreview> rows = form.printer(session)) {
             if (last == null) {
                 peek.from(
                         Starts.parse(session, "--from", from),

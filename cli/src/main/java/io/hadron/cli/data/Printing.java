@@ -9,7 +9,7 @@ import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
-import io.hadron.operations.data.RecordRow;
+import io.hadron.operations.data.RecordPreview;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,7 +24,7 @@ final class Printing {
     private final Session session;
     private final StopSignal stop;
     private final RecordForm form;
-    private final RowPrinter<RecordRow> rows;
+    private final RowPrinter<RecordPreview> rows;
     private final long count;
 
     /**
@@ -36,7 +36,7 @@ final class Printing {
             Session session,
             StopSignal stop,
             RecordForm form,
-            RowPrinter<RecordRow> rows,
+            RowPrinter<RecordPreview> rows,
             long count) {
         this.session = session;
         this.stop = stop;

@@ -6,7 +6,12 @@ import io.hadron.client.Message;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.RecordContents;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.data.RecordRow;
+import io.hadron.operations.decode.RecordDecoder;
+import io.hadron.operations.decode.SchemaNote;
+import io.hadron.operations.decode.SchemaNotes;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -26,9 +31,50 @@ public final class RecordForm {
     private @Nullable String format;
 
     private @Nullable RecordTemplate template;
+    private UnaryOperator<Message> view = UnaryOperator.identity();
+
+    boolean isForPeople(Session session) {
+        return !values && format == null && session.output().isTable();
+    }
+
+    /** Decodes the records from now on. A template has no place for a cause, so that is said. */
+    void decode(Session session, RecordDecoder decoder) {
+        view =
+                stored -> {
+                    Message message = decoder.decode(stored);
+                    if (template != null) {
+                        String causes =
+                                causes(
+                                        values ? null : SchemaNotes.ofKey(message),
+                                        SchemaNotes.ofValue(message));
+                        if (!causes.isEmpty()) {
+                            session.say(
+                                    message.stream()
+                                            + "/"
+                                            + message.partition()
+                                            + "/"
+                                            + message.offset()
+                                            + causes);
+                        }
+                    }
+                    return message;
+                };
+    }
+
+    /** Names the flag once, at the first record that it would change. */
+    void suggestDecoding(Session session, RecordDecoder decoder) {
+        view =
+                stored -> {
+                    if (decoder.appliesTo(stored)) {
+                        session.say("Records name a schema. Add --decode to get them as JSON.");
+                        view = UnaryOperator.identity();
+                    }
+                    return stored;
+                };
+    }
 
     /** Checks the options, and returns the rows for {@link #write}. */
-    public RowPrinter<RecordRow> printer(Session session) {
+    public RowPrinter<RecordPreview> printer(Session session) {
         if (values || format != null) {
             if ((values && format != null) || jsonValues || session.options().format() != null) {
                 throw OperationFailure.usage(
@@ -46,16 +92,19 @@ public final class RecordForm {
         return session.output().printer(RecordForm::line);
     }
 
-    public void write(RowPrinter<RecordRow> rows, Message message) {
+    public void write(RowPrinter<RecordPreview> rows, Message stored) {
+        Message message = view.apply(stored);
         if (template == null) {
-            rows.write(new RecordJson(jsonValues).row(message));
+            boolean embeds = jsonValues || SchemaNote.isDecoded(SchemaNotes.ofValue(message));
+            rows.write(new RecordJson(embeds).whole(message));
         } else {
             rows.writeBytes(template.fill(message));
         }
     }
 
     /** Returns one line for people: position, key and value. */
-    private static String line(RecordRow row) {
+    private static String line(RecordPreview whole) {
+        RecordRow row = whole.record();
         String key = row.contents().keyText();
         return row.stream()
                 + "/"
@@ -65,7 +114,18 @@ public final class RecordForm {
                 + (row.attempt() > 1 ? " attempt " + row.attempt() : "")
                 + "  "
                 + (key == null ? "" : key + "  ")
-                + shownValue(row.contents());
+                + shownValue(row.contents())
+                + causes(whole.keySchema(), whole.valueSchema());
+    }
+
+    private static String causes(@Nullable SchemaNote key, @Nullable SchemaNote value) {
+        return cause("key", key) + cause("value", value);
+    }
+
+    private static String cause(String part, @Nullable SchemaNote schema) {
+        return schema == null || schema.error() == null
+                ? ""
+                : "  (" + part + " not decoded: " + schema.error() + ")";
     }
 
     private static String shownValue(RecordContents contents) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hadron.client.Delivery;
 import io.hadron.client.Message;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.decode.DecodedMessage;
 import io.hadron.proto.batch.RecordHeader;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +44,10 @@ final class RecordTemplate {
             case "%d" -> text(Message::timestamp);
             case "%D" -> text(message -> Instant.ofEpochMilli(message.timestamp()));
             case "%a" ->
-                    text(message -> message instanceof Delivery delivery ? delivery.attempt() : 0);
+                    text(message ->
+                            DecodedMessage.stored(message) instanceof Delivery delivery
+                                    ? delivery.attempt()
+                                    : 0);
             case "%%", "\\\\" -> fixed(part.substring(1));
             case "\\n", "\\t", "\\r", "\\0" -> fixed(part.translateEscapes());
             default -> {

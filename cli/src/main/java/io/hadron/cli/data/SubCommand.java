@@ -12,7 +12,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.Follow;
-import io.hadron.operations.data.RecordRow;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.data.Starts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -66,6 +66,8 @@ public final class SubCommand extends CliCommand {
             description = "Name of this member in group describe.")
     private @Nullable String member;
 
+    @Mixin private DecodeFlags decoding = new DecodeFlags();
+
     @Mixin private RecordForm form = new RecordForm();
 
     @Mixin private HealthFlags health = new HealthFlags();
@@ -88,9 +90,12 @@ public final class SubCommand extends CliCommand {
                             + " --to "
                             + from);
         }
-        RowPrinter<RecordRow> rows = form.printer(session);
+        RowPrinter<RecordPreview> rows = form.printer(session);
         StartAt start = from == null ? null : Starts.parse(session, "--from", from);
         String name = session.stream(stream);
+        if (decoding.isAsked()) {
+            form.decode(session, decoding.decoder(session, name));
+        }
         Follow follow = new Follow(session, name, start, create);
         // Close the signal handler last: the process may end in its close().
         try (StopSignal stop = new StopSignal()) {

@@ -10,7 +10,7 @@ import io.hadron.client.Delivery;
 import io.hadron.core.model.DurationText;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.data.RecordRow;
+import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.group.NextMessage;
 import io.hadron.operations.group.Verdict;
 import java.time.Duration;
@@ -61,7 +61,7 @@ final class NextCommand extends CliCommand {
                     "--ack, --nack and --reject exclude each other", "use one of them");
         }
         Verdict verdict = verdict();
-        RowPrinter<RecordRow> rows = form.printer(session);
+        RowPrinter<RecordPreview> rows = form.printer(session);
         String result;
         try (NextMessage next = new NextMessage(session, session.group(group))) {
             Delivery message = take(session, next);

@@ -7,6 +7,7 @@ import io.hadron.gateway.deadletter.DeadLetterRoutes;
 import io.hadron.gateway.insight.InsightRoutes;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.openapi.OpenApi;
+import io.hadron.gateway.records.Decoders;
 import io.hadron.gateway.records.PublishRoutes;
 import io.hadron.gateway.records.ReadRoutes;
 import io.hadron.gateway.route.Route;
@@ -44,13 +45,14 @@ public final class Gateway implements HttpGateway {
         MemoryBudget budget = host.memory();
         Callers callers = closing(new Callers(host));
         Polls polls = new Polls(host::schemaVersion);
+        Decoders decoders = new Decoders(host.config().schemaRegistry());
         routes.addAll(AdminRoutes.routes(polls));
         routes.addAll(new PublishRoutes(budget, host::schemaVersion).routes());
-        routes.addAll(new ReadRoutes(budget).routes());
+        routes.addAll(new ReadRoutes(budget, decoders).routes());
         routes.addAll(new TopicRoutes(budget).routes());
         routes.addAll(closing(new WorkRoutes(host, callers)).routes());
         routes.addAll(new InsightRoutes(host, polls).routes());
-        routes.addAll(new DeadLetterRoutes(budget, polls).routes());
+        routes.addAll(new DeadLetterRoutes(budget, polls, decoders).routes());
         routes.addAll(new SessionRoutes(host, callers).routes());
 
         Router.Pages pages = new ConsoleFiles();

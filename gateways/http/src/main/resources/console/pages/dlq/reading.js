@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'preact/hooks';
 import { request } from '../../kit/api.js';
 import { useLoad } from '../../kit/poll.js';
-import { PREVIEW_BYTES } from '../messages/message.js';
+import { PREVIEW } from '../messages/message.js';
 import { lettersRoute } from './owner.js';
 
 /**
@@ -79,7 +79,7 @@ export function useLetters(owner, changes, filter, wanted) {
     const rows = [];
     let cursor = '';
     do {
-      const page = { count: Math.min(wanted - rows.length, 500), preview: PREVIEW_BYTES, cursor };
+      const page = { count: Math.min(wanted - rows.length, 500), ...PREVIEW, cursor };
       const query = { pipeline: owner.pipeline, ...filter, ...page };
       const response = await request('GET', lettersRoute(owner), { query, signal });
       rows.push(...(await response.json()));

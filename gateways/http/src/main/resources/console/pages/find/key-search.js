@@ -68,12 +68,13 @@ async function searchAll(key, namespace, signal, report) {
 async function messages({ namespace, name }, key, signal) {
   const forbidden = missingRight([need('consume', `${namespace}/${name}`)]);
   if (forbidden) return { rows: [], gap: forbidden };
-  const query = { key, last: ROWS, preview: 256, cursor: 'none' };
+  const query = { key, last: ROWS, preview: 256, decode: true, cursor: 'none' };
   const response = await request('GET', path`/streams/${namespace}/${name}/records`, { query, signal });
   const has = (/** @type {string} */ header) => Number(response.headers.get(header)) > 0;
   const gaps = [
     has('Hadron-Remaining') && 'Older messages were not searched.',
     has('Hadron-Undecided') && 'Messages of open transactions were not searched.',
+    has('Hadron-Undecoded') && 'Some keys could not be decoded.',
   ];
   return { rows: await response.json(), gap: gaps.filter(Boolean).join(' ') };
 }

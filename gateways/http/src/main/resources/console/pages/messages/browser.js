@@ -16,7 +16,7 @@ import { DownloadMessages } from './download.js';
 import { FeedStatus, OlderMessages } from './feed-status.js';
 import { MessageFeed } from './feed.js';
 import { clearFilter, FilterBar, useFilter } from './filters.js';
-import { placeOf, PREVIEW_BYTES, recordsRoute } from './message.js';
+import { placeOf, PREVIEW, recordsRoute } from './message.js';
 
 /** @import { Message } from './message.js' */
 
@@ -38,7 +38,7 @@ export function MessageBrowser({ stream, partitions, readOnly }) {
     void feed.readNewest();
     return () => feed.close();
   }, [feed]);
-  const { rows, reading, newer, older, sampling, error } = useStore(feed.state);
+  const { rows, reading, newer, older, sampling, error, undecoded } = useStore(feed.state);
 
   // New rows push old ones out, so following waits while the user reads.
   const [selected] = useParam('message');
@@ -53,7 +53,7 @@ export function MessageBrowser({ stream, partitions, readOnly }) {
   useLayoutEffect(() => feed.setFollowing(following), [feed, following]);
   const events = useEvents(
     following && newer ? recordsRoute(stream) : null,
-    { ...filter, from: null, cursor: newer, preview: PREVIEW_BYTES },
+    { ...filter, from: null, cursor: newer, ...PREVIEW },
     (json, id) => feed.receive(json, id),
   );
 
@@ -85,7 +85,7 @@ export function MessageBrowser({ stream, partitions, readOnly }) {
       <div onPointerMove=${onMove} onFocusIn=${() => setFocused(true)} onFocusOut=${() => setFocused(false)}>
         <${MessageTable} rows=${reading && !rows?.length ? undefined : rows} selected=${selected}
           empty=${filtered || older
-            ? html`<${NoMatch} complete=${!older && !(tooWide && feed.state.value.remaining)} />`
+            ? html`<${NoMatch} complete=${!older && !undecoded && !(tooWide && feed.state.value.remaining)} />`
             : html`<${NoMessages} stream=${stream} readOnly=${readOnly} />`} />
       </div>`}
     <${OlderMessages} feed=${feed} filtered=${filtered} />`;

@@ -43,7 +43,7 @@ export function MessageDrawer({ stream, place, outTable, readOnly }) {
         <//>
         <${GuardedButton} icon="send" needs=${[need('publish', stream), need('consume', stream)]}
           unavailable=${loaded.data ? readOnly : 'The message has not been read.'}
-          onClick=${() => setOriginal(loaded.data)}>Publish again<//>
+          onClick=${() => setOriginal(loaded.data?.stored ?? loaded.data)}>Publish again<//>
       </div>
       ${loaded.data && html`<${MessageFacts} message=${loaded.data} />`}
       ${position && why && html`<${Deliveries} ...${position} />`}

@@ -22,7 +22,7 @@ const MODES = {
  * @param {Props & {mode: keyof typeof MODES | false}} props
  */
 export function FeedStatus({ feed, filtered, mode }) {
-  const { rows = [], reading, scanned, remaining, older, undecided, expired } = useStore(feed.state);
+  const { rows = [], reading, scanned, remaining, older, undecided, expired, undecoded } = useStore(feed.state);
   const found = filtered ? plural(rows.length, 'match', 'matches') : plural(rows.length, 'message');
   const searched = `searched ${count(scanned)}${older ? ` of about ${count(scanned + remaining)}` : ''}`;
   return html`
@@ -30,6 +30,7 @@ export function FeedStatus({ feed, filtered, mode }) {
       ${mode && html`<${State} ...${MODES[mode]}>${MODES[mode].text}<//>`}
       <span class="label truncate">
         ${filtered ? `${found} · ${searched}` : rows.length > 0 && `${found}, newest first`}
+        ${undecoded > 0 && ` · ${count(undecoded)} could not be decoded, and may match`}
         ${expired > 0 && ` · retention removed ${count(expired)} meanwhile`}
         ${undecided > 0 && html`
           ${` · ${count(undecided)} were in `}<a href=${href('/transactions')}>open transactions</a>`}

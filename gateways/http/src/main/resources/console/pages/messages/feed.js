@@ -1,6 +1,6 @@
 import { asApiError, request } from '../../kit/api.js';
 import { Store } from '../../kit/store.js';
-import { placeOf, PREVIEW_BYTES, recordsRoute } from './message.js';
+import { placeOf, PREVIEW, recordsRoute } from './message.js';
 
 /**
  * @import { ApiError, Query } from '../../kit/api.js'
@@ -13,6 +13,7 @@ import { placeOf, PREVIEW_BYTES, recordsRoute } from './message.js';
  * @property {number} remaining the offsets that it has not looked at
  * @property {number} undecided the records of open transactions that were left out
  * @property {number} expired the offsets that retention removed during the reading
+ * @property {number} undecoded the records that were searched only as bytes
  * @property {string} older the cursor of the next page; '' = none
  * @property {string} newer the cursor from which to follow; '' = following is not possible now
  * @property {boolean} [trimmed] old rows have made room, so `older` no longer joins the list
@@ -30,7 +31,7 @@ const SAMPLE_MS = 2000;
 export class MessageFeed {
   /** @type {Store<FeedState>} */
   state = new Store(/** @type {FeedState} */ ({
-    reading: true, scanned: 0, remaining: 0, undecided: 0, expired: 0, older: '', newer: '',
+    reading: true, scanned: 0, remaining: 0, undecided: 0, expired: 0, undecoded: 0, older: '', newer: '',
   }));
 
   #route;
@@ -142,7 +143,7 @@ export class MessageFeed {
       let missing = wanted;
       for (let first = fromNewest; first || (missing > 0 && this.state.value.older); first = false) {
         const cursor = first ? '' : this.state.value.older;
-        const query = { last: Math.min(missing, 10 * PAGE), preview: PREVIEW_BYTES, cursor, ...this.#filter };
+        const query = { last: Math.min(missing, 10 * PAGE), ...PREVIEW, cursor, ...this.#filter };
         const response = await request('GET', this.#route, { query, signal });
         /** @type {Message[]} */
         const found = await response.json();
@@ -162,18 +163,19 @@ export class MessageFeed {
     this.#arrived = [];
     this.#lastId = '';
     const newer = headers.get('Hadron-Follow') ?? '';
-    this.#update({ rows: [], scanned: 0, undecided: 0, expired: 0, trimmed: false, newer });
+    this.#update({ rows: [], scanned: 0, undecided: 0, expired: 0, undecoded: 0, trimmed: false, newer });
   }
 
   /** @param {Message[]} found @param {Headers} headers */
   #append(found, headers) {
-    const { rows = [], scanned, undecided, expired } = this.state.value;
+    const { rows = [], scanned, undecided, expired, undecoded } = this.state.value;
     this.#update({
       rows: distinct([...rows, ...found.toReversed()]),
       older: headers.get('Hadron-Cursor') ?? '',
       remaining: Number(headers.get('Hadron-Remaining')),
       scanned: scanned + Number(headers.get('Hadron-Scanned')),
       expired: expired + Number(headers.get('Hadron-Expired')),
+      undecoded: undecoded + Number(headers.get('Hadron-Undecoded')),
       undecided: Math.max(undecided, Number(headers.get('Hadron-Undecided'))),
     });
   }

@@ -3,17 +3,19 @@ import { HeaderList } from '../../kit/header-list.js';
 import { html } from '../../kit/html.js';
 import { Section } from '../../kit/page.js';
 import { objectHref } from '../../kit/router.js';
+import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 import { InlineValue, ValueView } from '../../kit/value-view.js';
 
 /**
  * @import { RecordPreview } from 'hadron-api'
- * @typedef {Omit<RecordPreview, 'value'> & {value: string | null}} Message the console asks for no JSON values
+ * @typedef {Omit<RecordPreview, 'value'> & {value: string | null, stored?: Message}} Message
+ *   the console asks for no JSON values; `stored` has the bytes of a decoded message
  * @typedef {Omit<Message, 'stream' | 'partition' | 'offset' | 'term' | 'attempt'>} Contents
  */
 
-/** Lists ask for this many bytes of each value. */
-export const PREVIEW_BYTES = 2048;
+/** Lists ask for the start of each value. */
+export const PREVIEW = { preview: 2048, decode: true };
 
 /** @param {{partition: number, offset: number}} message */
 export function placeOf({ partition, offset }) {
@@ -31,13 +33,17 @@ export function recordsRoute(stream) {
  * @param {string} stream
  * @param {string} place `PARTITION/OFFSET`
  * @param {AbortSignal} signal
+ * @returns {Promise<Message | null>}
  */
-export async function readMessage(stream, place, signal) {
+export async function readMessage(stream, place, signal, decode = true) {
   if (!/^\d+\/\d+$/.test(place)) throw new Error(`${place} names no message; write PARTITION/OFFSET, as in 0/42`);
   const [partition, from] = place.split('/').map(Number);
   /** @type {Message[]} */
-  const found = await get(recordsRoute(stream), { partition, from, count: 1 }, signal);
-  return found.find(({ offset }) => offset === from) ?? null;
+  const found = await get(recordsRoute(stream), { partition, from, count: 1, decode }, signal);
+  const message = found.find(({ offset }) => offset === from) ?? null;
+  if (!message?.keySchema && !message?.valueSchema) return message;
+  const stored = await readMessage(stream, place, signal, false);
+  return stored && { ...message, stored };
 }
 
 /** @param {Contents} message @param {string} name */
@@ -67,7 +73,10 @@ export const VALUE_COLUMN = {
     ? html`<span class="muted">Larger than 8 MiB: read it with hadron peek</span>`
     : message.value === null && message.key !== null && !lastHeader(message, 'hadron-dl-truncated')
       ? html`<span class="muted">tombstone</span>`
-      : html`<${InlineValue} value=${message.value} encoding=${message.valueEncoding} />`,
+      : html`
+        ${message.valueSchema?.error && html`
+          <span class="value-tag" title=${message.valueSchema.error}>not decoded</span>`}
+        <${InlineValue} value=${message.value} encoding=${message.valueEncoding} />`,
 };
 
 /** @param {{message: Contents}} props */
@@ -76,8 +85,14 @@ export function KeyOf({ message: { key, keyEncoding } }) {
 }
 
 /** @param {{message: Contents, file: string}} props */
-export function ValueAndHeaders({ message: { value, valueEncoding, headers, headerOrder }, file }) {
+export function ValueAndHeaders({ message, file }) {
+  const { value, valueEncoding, headers, headerOrder, keySchema, valueSchema } = message;
   return html`
-    <${Section} title="Value"><${ValueView} value=${value} encoding=${valueEncoding} name=${file} /><//>
+    ${Object.entries({ key: keySchema, value: valueSchema }).map(([part, schema]) => schema?.error && html`
+      <${Notice} tone="warning" title="The ${part} is not decoded">Schema ${schema.id}: ${schema.error}<//>`)}
+    <${Section} title="Value" actions=${valueSchema?.format && html`
+      <span class="label">${valueSchema.format}, schema ${valueSchema.id}</span>`}>
+      <${ValueView} value=${value} encoding=${valueEncoding} name=${file} />
+    <//>
     <${Section} title="Headers"><${HeaderList} headers=${headers} headerOrder=${headerOrder} /><//>`;
 }

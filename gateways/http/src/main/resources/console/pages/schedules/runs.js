@@ -8,7 +8,7 @@ import { missingRight, need } from '../../kit/rights.js';
 import { objectHref } from '../../kit/router.js';
 import { Table } from '../../kit/table.js';
 import { Time } from '../../kit/time.js';
-import { lastHeader, MessageLink, placeOf, PREVIEW_BYTES, recordsRoute } from '../messages/message.js';
+import { lastHeader, MessageLink, placeOf, PREVIEW, recordsRoute } from '../messages/message.js';
 import { Badge, instanceHref, nameOf, openMs, rowState } from '../pipelines/model.js';
 
 /**
@@ -45,7 +45,7 @@ const linkTo = ({ event, instance }) => instance
 /** @param {Props} schedule @param {AbortSignal} signal */
 async function readEvents({ namespace, name, stream }, signal) {
   const source = `/schedules/${namespace}/${name}`;
-  const query = { key: name, contains: source, last: RUNS, preview: PREVIEW_BYTES, cursor: 'none' };
+  const query = { key: name, contains: source, last: RUNS, ...PREVIEW, cursor: 'none' };
   /** @type {Message[]} */
   const found = await get(recordsRoute(stream), query, signal);
   return found.filter((event) => lastHeader(event, 'ce_source') === source).reverse();

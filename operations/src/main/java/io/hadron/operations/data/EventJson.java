@@ -119,6 +119,11 @@ public final class EventJson {
         }
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String name = in.currentName();
+            if (name.equals("keySchema") || name.equals("valueSchema")) {
+                throw new IllegalArgumentException(
+                        "the record was decoded, so its readers would get JSON; read it without --decode and --schema-registry, or remove the field "
+                                + name);
+            }
             if (!USED.contains(name) && !IGNORED.contains(name)) {
                 String near = Spelling.didYouMean(name, USED);
                 String advice =

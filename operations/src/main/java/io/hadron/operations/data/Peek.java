@@ -85,7 +85,10 @@ public final class Peek {
         return found.subList(Math.max(0, found.size() - most), found.size());
     }
 
-    /** Returns a message for each open transaction whose records were left out. */
+    /**
+     * Returns a message for each open transaction whose records were left out, and one for records
+     * that a search could not decode.
+     */
     public List<String> leftOut() {
         List<String> notes = new ArrayList<>();
         undecided.forEach((id, records) ->
@@ -96,6 +99,9 @@ public final class Peek {
                                 + " of the open transaction "
                                 + id
                                 + "."));
+        if (filter.undecoded() > 0) {
+            notes.add(filter.undecodedNote(filter.undecoded()));
+        }
         return notes;
     }
 

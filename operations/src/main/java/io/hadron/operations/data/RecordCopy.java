@@ -1,13 +1,15 @@
 package io.hadron.operations.data;
 
 import io.hadron.client.Message;
+import io.hadron.operations.decode.SchemaNote;
+import io.hadron.operations.decode.SchemaNotes;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A record, or its beginning, that does not keep its whole batch in memory. */
-public final class RecordCopy implements Message {
+public final class RecordCopy implements Message, SchemaNotes {
     public static final int WHOLE = Integer.MAX_VALUE;
 
     private static final int OBJECT_BYTES = 128;
@@ -21,6 +23,8 @@ public final class RecordCopy implements Message {
     private byte @Nullable [] key;
     private byte @Nullable [] value;
     private List<RecordHeader> headers = List.of();
+    private @Nullable SchemaNote keySchema;
+    private @Nullable SchemaNote valueSchema;
     private int valueBytes = -1;
     private boolean cut = true;
     private boolean tooLarge = true;
@@ -41,6 +45,8 @@ public final class RecordCopy implements Message {
         copy.value = Utf8.head(message.valueBuffer(), previewBytes);
         copy.headers =
                 message.headers().stream().map(header -> head(header, previewBytes)).toList();
+        copy.keySchema = SchemaNotes.ofKey(message);
+        copy.valueSchema = SchemaNotes.ofValue(message);
         copy.valueBytes = size(message.valueBuffer());
         copy.cut = contentBytes(copy, WHOLE) < contentBytes(message, WHOLE);
         copy.tooLarge = false;
@@ -90,7 +96,22 @@ public final class RecordCopy implements Message {
         RecordRow row = records.row(this);
         // A record that was not read has no known origin.
         return new RecordPreview(
-                tooLarge ? row.withoutId() : row, cut, cut ? valueBytes : null, tooLarge);
+                tooLarge ? row.withoutId() : row,
+                cut,
+                cut ? valueBytes : null,
+                tooLarge,
+                keySchema,
+                valueSchema);
+    }
+
+    @Override
+    public @Nullable SchemaNote keySchema() {
+        return keySchema;
+    }
+
+    @Override
+    public @Nullable SchemaNote valueSchema() {
+        return valueSchema;
     }
 
     @Override

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
+import io.hadron.operations.decode.DecodedMessage;
+import io.hadron.operations.decode.RecordDecoder;
+import io.hadron.operations.decode.SchemaNote;
+import io.hadron.operations.decode.SchemaNotes;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -19,6 +23,10 @@ public final class RecordFilter implements Predicate<Message> {
     private final @Nullable TextSearch contains;
     private final long beforeMs;
     private final long beforeOffset;
+    private @Nullable RecordDecoder decoder;
+    private boolean showsDecoded;
+    private long undecoded;
+    private String firstCause = "";
 
     /**
      * Creates a filter; null = no such condition.
@@ -43,6 +51,56 @@ public final class RecordFilter implements Predicate<Message> {
                         : until instanceof StartAt.First ? 0 : Long.MAX_VALUE;
     }
 
+    private RecordFilter(RecordFilter plain) {
+        key = plain.key;
+        type = plain.type;
+        contains = plain.contains;
+        beforeMs = plain.beforeMs;
+        beforeOffset = plain.beforeOffset;
+    }
+
+    /**
+     * Returns a filter for one thread that also searches decoded keys and values.
+     *
+     * @param shows whether {@link #shown} decodes too
+     */
+    public RecordFilter decoding(@Nullable RecordDecoder with, boolean shows) {
+        RecordFilter filter = new RecordFilter(this);
+        filter.decoder = with;
+        filter.showsDecoded = shows;
+        return filter;
+    }
+
+    public boolean showsDecoded() {
+        return showsDecoded;
+    }
+
+    /** Returns a match as the caller wants to see it. */
+    public Message shown(Message message) {
+        return decoder != null && showsDecoded ? decoder.decode(message) : message;
+    }
+
+    /** Returns the memory of the latest decoded record. */
+    public void release() {
+        if (decoder != null) {
+            decoder.release();
+        }
+    }
+
+    /** Returns how many refused records might have matched, had they been decoded. */
+    public long undecoded() {
+        return undecoded;
+    }
+
+    /** Tells people of so many {@link #undecoded} records. */
+    public String undecodedNote(long records) {
+        return "Records that could not be decoded were searched only as bytes: "
+                + records
+                + ". "
+                + firstCause
+                + ".";
+    }
+
     /**
      * Returns the offset from which no record matches. A time gives none, since timestamps need not
      * rise.
@@ -55,9 +113,43 @@ public final class RecordFilter implements Predicate<Message> {
     public boolean test(Message message) {
         return message.timestamp() < beforeMs
                 && message.offset() < beforeOffset
-                && (key == null || key.equals(message.keyBuffer()))
                 && (type == null || type.equals(message.type()))
-                && (contains == null || has(message, contains));
+                && (key == null || key.equals(message.keyBuffer()) || hasDecodedKey(message, key))
+                && (contains == null || has(message, contains) || hasDecoded(message, contains));
+    }
+
+    private boolean hasDecodedKey(Message message, ByteBuffer wanted) {
+        if (decoder == null) {
+            return false;
+        }
+        Message decoded = decoder.decodeKey(message);
+        count(message, SchemaNotes.ofKey(decoded));
+        return wanted.equals(decoded.keyBuffer());
+    }
+
+    private boolean hasDecoded(Message message, TextSearch text) {
+        if (decoder == null || !(decoder.decode(message) instanceof DecodedMessage decoded)) {
+            return false;
+        }
+        if (text.isIn(decoded.keyBuffer()) || text.isIn(decoded.valueBuffer())) {
+            return true;
+        }
+        // A key of eight bytes that fits no schema is most likely a plain number.
+        ByteBuffer stored = message.keyBuffer();
+        boolean numberKey = stored != null && stored.remaining() == Long.BYTES;
+        count(
+                message,
+                numberKey || SchemaNote.hasFailed(decoded.valueSchema())
+                        ? decoded.valueSchema()
+                        : decoded.keySchema());
+        return false;
+    }
+
+    private void count(Message message, @Nullable SchemaNote schema) {
+        if (schema != null && schema.error() != null && undecoded++ == 0) {
+            firstCause =
+                    "At " + message.partition() + "/" + message.offset() + ": " + schema.error();
+        }
     }
 
     private static boolean has(Message message, TextSearch text) {

@@ -9,6 +9,9 @@ import io.hadron.client.Delivery;
 import io.hadron.client.Message;
 import io.hadron.operations.Json;
 import io.hadron.operations.LazyJson;
+import io.hadron.operations.decode.DecodedMessage;
+import io.hadron.operations.decode.SchemaNote;
+import io.hadron.operations.decode.SchemaNotes;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +19,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +60,17 @@ public final class RecordJson {
         return new RecordJson(jsonValues, true);
     }
 
+    /** Returns the whole record, with the schemas of a decoded one. */
+    public RecordPreview whole(Message message) {
+        return new RecordPreview(
+                row(message),
+                false,
+                null,
+                false,
+                SchemaNotes.ofKey(message),
+                SchemaNotes.ofValue(message));
+    }
+
     public RecordRow row(Message message) {
         return new RecordRow(
                 message.stream(),
@@ -63,7 +78,9 @@ public final class RecordJson {
                 message.offset(),
                 message.term(),
                 contents(message),
-                message instanceof Delivery delivery ? delivery.attempt() : 0,
+                DecodedMessage.stored(message) instanceof Delivery delivery
+                        ? delivery.attempt()
+                        : 0,
                 message.offset() >= 0 ? message.recordId() : null);
     }
 
@@ -77,9 +94,12 @@ public final class RecordJson {
                 jsonValues
                         && content != null
                         && (!lazy || content.remaining() <= MOST_LAZILY_EMBEDDED);
-        JsonTrees.Embedded embedded = embeds ? JsonTrees.embed(message, lazy) : null;
-        Encoded key = encode(message.keyBuffer());
-        Encoded value = embedded == null ? encode(content) : new Encoded(embedded.json(), null);
+        JsonTrees.Embedded embedded = embeds ? embed(message) : null;
+        Encoded key = encode(message.keyBuffer(), SchemaNotes.ofKey(message));
+        Encoded value =
+                embedded == null
+                        ? encode(content, SchemaNotes.ofValue(message))
+                        : new Encoded(embedded.json(), null);
         return new RecordContents(
                 message.timestamp(),
                 key.json,
@@ -91,7 +111,21 @@ public final class RecordJson {
                 headerOrder(message.headers()));
     }
 
+    private JsonTrees.@Nullable Embedded embed(Message message) {
+        // Decoded JSON is valid, and on one line.
+        return !lazy
+                        && message instanceof DecodedMessage decoded
+                        && SchemaNote.isDecoded(decoded.valueSchema())
+                ? new JsonTrees.Embedded(
+                        Json.raw(Objects.requireNonNull(message.valueText())), true)
+                : JsonTrees.embed(message, lazy);
+    }
+
     private Encoded encode(@Nullable ByteBuffer content) {
+        return encode(content, null);
+    }
+
+    private Encoded encode(@Nullable ByteBuffer content, @Nullable SchemaNote schema) {
         if (content == null) {
             return new Encoded(NullNode.getInstance(), null);
         }
@@ -103,7 +137,7 @@ public final class RecordJson {
         int from = heap.arrayOffset() + heap.position();
         int length = heap.remaining();
         boolean later = lazy && length > LAZY_BYTES;
-        if (Utf8.isValid(bytes, from, from + length)) {
+        if (!SchemaNote.hasFailed(schema) && Utf8.isValid(bytes, from, from + length)) {
             return new Encoded(
                     later
                             ? LazyJson.of((out, _) -> out.writeUTF8String(bytes, from, length))

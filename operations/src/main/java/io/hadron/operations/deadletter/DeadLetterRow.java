@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Absent;
 import io.hadron.operations.OneOf;
 import io.hadron.operations.Schema;
+import io.hadron.operations.decode.SchemaNote;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *     the order
  * @param letter partition/offset, which names the letter in a redrive
  * @param state whether a redrive has sent it back
+ * @param keySchema present if decoding was asked for, and the key names a schema
+ * @param valueSchema the same for the value
  */
 public record DeadLetterRow(
         String stream,
@@ -50,7 +53,9 @@ public record DeadLetterRow(
         @Schema("RecordHeaders") ObjectNode headers,
         @Absent @Nullable List<String> headerOrder,
         String letter,
-        @OneOf({LetterStates.WAITING, LetterStates.SENT, LetterStates.UNKNOWN}) String state) {
+        @OneOf({LetterStates.WAITING, LetterStates.SENT, LetterStates.UNKNOWN}) String state,
+        @Absent @Nullable SchemaNote keySchema,
+        @Absent @Nullable SchemaNote valueSchema) {
 
     /**
      * The original of a dead letter.

@@ -121,7 +121,9 @@ final class DeadLetters {
                 contents.headers().deepCopy().remove(OWN),
                 null,
                 Letter.of(message).toString(),
-                state);
+                state,
+                preview.keySchema(),
+                preview.valueSchema());
     }
 
     private static String text(Message message, String name) {

@@ -10,6 +10,7 @@ import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.RecordCopy;
+import io.hadron.operations.data.RecordFilter;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.data.RecordPreview;
 import java.time.Duration;
@@ -113,6 +114,7 @@ public final class Follower implements AutoCloseable {
         long deadline = System.nanoTime() + wait.toNanos();
         do {
             releaseHeaders();
+            selection.filter().release();
             Message message = read(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             if (message == null) {
                 return null;
@@ -123,12 +125,21 @@ public final class Follower implements AutoCloseable {
                 starved = true;
                 return null;
             }
-            if (pass(message)
-                    && (message instanceof RecordCopy || selection.filter().test(message))) {
+            if (pass(message) && (message instanceof RecordCopy || mayMatch(message))) {
                 return row(selection.limited(message), records);
             }
         } while (System.nanoTime() - deadline < 0);
         return null;
+    }
+
+    /**
+     * An event stream has no counts, so it shows a record that it could not search, with the cause.
+     */
+    private boolean mayMatch(Message message) {
+        RecordFilter filter = selection.filter();
+        long undecodedBefore = filter.undecoded();
+        return filter.test(message)
+                || (filter.showsDecoded() && filter.undecoded() > undecodedBefore);
     }
 
     private boolean tryHoldHeaders(Message message) {
@@ -173,7 +184,7 @@ public final class Follower implements AutoCloseable {
             return standIn.row(records);
         }
         return selection.previewBytes() == RecordCopy.WHOLE
-                ? RecordPreview.whole(records.row(message))
+                ? records.whole(message)
                 : RecordCopy.of(message, selection.previewBytes()).row(records);
     }
 

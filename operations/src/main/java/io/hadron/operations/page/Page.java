@@ -24,6 +24,8 @@ public record Page(
      * @param remaining offsets that are still ahead
      * @param undecided records of open transactions that were left out
      * @param expired wanted offsets that were already deleted
+     * @param undecoded passed records without a match that could not be decoded
      */
-    public record Progress(long scanned, long remaining, long undecided, long expired) {}
+    public record Progress(
+            long scanned, long remaining, long undecided, long expired, long undecoded) {}
 }

@@ -48,6 +48,7 @@ public final class PageSearch {
             Call call, Selection selection, boolean backwards, int count, Effort effort) {
         PageSearch search = new PageSearch(call, selection, backwards, effort);
         search.fill(count);
+        selection.filter().release();
         return search.page();
     }
 
@@ -113,7 +114,11 @@ public final class PageSearch {
                         scans.stream().mapToLong(RangeScan::scanned).sum(),
                         scans.stream().mapToLong(RangeScan::remaining).sum(),
                         holes.stream().mapToLong(Range::size).sum(),
-                        expired + scans.stream().mapToLong(RangeScan::expired).sum());
+                        expired + scans.stream().mapToLong(RangeScan::expired).sum(),
+                        scans.stream().mapToLong(RangeScan::undecoded).sum());
+        if (progress.undecoded() > 0) {
+            call.say(selection.filter().undecodedNote(progress.undecoded()));
+        }
         if (progress.undecided() > 0) {
             call.say(
                     "Undecided records of open transactions were left out: "

@@ -4,6 +4,7 @@ import io.hadron.client.Message;
 import io.hadron.operations.data.RecordCopy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -42,6 +43,10 @@ final class RangeScan {
     /** The records at the start of a backward step that it leaves for the next one. */
     private long dropped;
 
+    /** The records of the step that the filter could not decode, by their index. */
+    private final BitSet stepUndecoded = new BitSet();
+
+    private long undecoded;
     private long heldBytes;
     private int steps;
 
@@ -111,6 +116,21 @@ final class RangeScan {
                 : scanned - (backwards ? next.index() + 1 - dropped : stepRecords - next.index());
     }
 
+    /** Returns how many of the {@link #scanned} records the filter could not decode. */
+    long undecoded() {
+        Match next = next();
+        return next == null
+                ? undecoded
+                : undecoded
+                        - (backwards
+                                ? undecodedIn(dropped, next.index())
+                                : undecodedIn(next.index(), stepRecords));
+    }
+
+    private int undecodedIn(long from, long to) {
+        return stepUndecoded.get((int) from, (int) to).cardinality();
+    }
+
     long expired() {
         return expired;
     }
@@ -126,6 +146,7 @@ final class RangeScan {
     boolean step(int most, long mostBytes, boolean mayStop) {
         stepRecords = 0;
         stepBytes = 0;
+        stepUndecoded.clear();
         dropped = 0;
         span = span == 0 ? most : span;
         Range window =
@@ -155,6 +176,7 @@ final class RangeScan {
         holes.addAll(reader.holes());
         expired += reader.expired();
         scanned += stepRecords;
+        undecoded += undecodedIn(0, stepRecords);
         return message == null;
     }
 
@@ -194,6 +216,7 @@ final class RangeScan {
         frontMs = reachedMs;
         expired += dropped == 0 ? reader.expired() : 0;
         scanned += stepRecords - dropped;
+        undecoded += undecodedIn(dropped, stepRecords);
         span =
                 dropped > 0
                         ? window.to() - reached
@@ -224,6 +247,7 @@ final class RangeScan {
         Selection selection = source.selection();
         // The contents behind a stand-in are unknown, so they may match.
         boolean unknown = message instanceof RecordCopy;
+        long undecodedBefore = selection.filter().undecoded();
         if (unknown || selection.filter().test(message)) {
             Message shown = selection.limited(message);
             long heapBytes = RecordCopy.heapBytes(shown, selection.previewBytes());
@@ -238,6 +262,8 @@ final class RangeScan {
                                     : RecordCopy.of(shown, selection.previewBytes()),
                             heapBytes,
                             stepRecords));
+        } else if (selection.filter().undecoded() > undecodedBefore) {
+            stepUndecoded.set((int) stepRecords);
         }
         long bytes =
                 unknown

@@ -25,8 +25,9 @@ public record Selection(
         int previewBytes) {
     private static final int MOST_RECORD_BYTES = 8 << 20;
 
-    /** Returns the record, or a stand-in if it is too large. */
-    Message limited(Message message) {
+    /** Returns the record as it is shown, or a stand-in if it is too large. */
+    Message limited(Message stored) {
+        Message message = filter.shown(stored);
         boolean fits = RecordCopy.contentBytes(message, previewBytes) <= MOST_RECORD_BYTES;
         return fits ? message : RecordCopy.tooLarge(stream, message.partition(), message.offset());
     }

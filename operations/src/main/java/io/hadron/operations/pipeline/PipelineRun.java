@@ -332,7 +332,7 @@ public final class PipelineRun {
         }
         RecordRow row = new RecordJson(false).row(value.record());
         return value.isCut()
-                ? new RecordPreview(row, true, Math.toIntExact(value.bytes()), false)
+                ? new RecordPreview(row, true, Math.toIntExact(value.bytes()), false, null, null)
                 : RecordPreview.whole(row);
     }
 

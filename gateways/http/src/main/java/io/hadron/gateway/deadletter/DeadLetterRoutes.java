@@ -3,6 +3,7 @@ package io.hadron.gateway.deadletter;
 import io.hadron.client.Message;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.gateway.insight.Polls;
+import io.hadron.gateway.records.Decoders;
 import io.hadron.gateway.records.ReadBuffers;
 import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
@@ -26,15 +27,19 @@ import io.hadron.operations.deadletter.PurgeResult;
 import io.hadron.operations.deadletter.RedriveOrder;
 import io.hadron.operations.deadletter.RedriveResult;
 import io.hadron.operations.deadletter.SentBefore;
+import io.hadron.operations.decode.RecordDecoder;
 import io.hadron.operations.schema.ObjectOperations;
 import io.hadron.server.gateway.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The routes of {@code hadron dlq}. Long work is cut into parts, which a cursor joins. */
@@ -76,9 +81,11 @@ public final class DeadLetterRoutes {
 
     private final MemoryBudget budget;
     private final Polls polls;
+    private final Decoders decoders;
     private final PausedSearches searches = new PausedSearches();
 
-    public DeadLetterRoutes(MemoryBudget budget, Polls polls) {
+    public DeadLetterRoutes(MemoryBudget budget, Polls polls, Decoders decoders) {
+        this.decoders = decoders;
         this.budget = budget;
         this.polls = polls;
     }
@@ -94,7 +101,7 @@ public final class DeadLetterRoutes {
                         .answersList(DeadLetterQueue.class, this::list),
                 Route.get(LETTERS, "Show dead letters, the oldest first.")
                         .command("dlq show")
-                        .params(PIPELINE, SHOWN, REASON, STATE, PREVIEW, CURSOR)
+                        .params(PIPELINE, SHOWN, REASON, STATE, PREVIEW, CURSOR, Decoders.DECODE)
                         .answerHeader(NEXT, NEXT_MEANS)
                         .answersList(DeadLetterRow.class, this::show),
                 Route.get(LETTERS + "/reasons", "Count dead letters by reason.")
@@ -128,8 +135,11 @@ public final class DeadLetterRoutes {
         int count = request.get(SHOWN);
         List<DeadLetterRow> rows = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
+        UnaryOperator<Message> shown =
+                request.get(Decoders.DECODE) ? decoding(request) : UnaryOperator.identity();
         Function<Message, RecordPreview> form =
-                letter -> {
+                stored -> {
+                    Message letter = shown.apply(stored);
                     long size = RecordCopy.heapBytes(letter, preview);
                     request.charge(2 * size);
                     bytes.addAndGet(size);
@@ -148,6 +158,19 @@ public final class DeadLetterRoutes {
                             });
                     return rows;
                 });
+    }
+
+    /** The name of the dead-letter stream comes with its first letter. */
+    private UnaryOperator<Message> decoding(Request request) {
+        ReadBuffers memory = new ReadBuffers(budget.open(request.exchange().team()));
+        request.afterAnswer(_ -> memory.close());
+        Map<String, RecordDecoder> byStream = new HashMap<>();
+        return letter -> {
+            RecordDecoder decoder =
+                    byStream.computeIfAbsent(
+                            letter.stream(), stream -> decoders.open(request, stream, memory));
+            return decoder == null ? letter : decoder.decode(letter);
+        };
     }
 
     private HttpAnswer<LetterReasons> reasons(Request request) {

@@ -74,6 +74,7 @@ public final class ReadRoutes {
                     "jsonValues", "Embeds JSON values of up to 128 KiB instead of quoting them.");
 
     private final MemoryBudget budget;
+    private final Decoders decoders;
     private final PartitionTurns turns = new PartitionTurns(MOST_PARTITIONS_AT_ONCE, MEMORY_WAIT);
 
     /**
@@ -82,7 +83,8 @@ public final class ReadRoutes {
      */
     private final Shares followerBytes;
 
-    public ReadRoutes(MemoryBudget budget) {
+    public ReadRoutes(MemoryBudget budget, Decoders decoders) {
+        this.decoders = decoders;
         this.budget = budget;
         this.followerBytes = new Shares(budget.limit() / 8 * 3);
     }
@@ -104,7 +106,8 @@ public final class ReadRoutes {
                                 CONTAINS,
                                 CURSOR,
                                 PREVIEW,
-                                JSON_VALUES)
+                                JSON_VALUES,
+                                Decoders.DECODE)
                         .alsoAnswers(EVENTS)
                         .answerHeader("Hadron-Cursor", "Continues the read. Absent at the end.")
                         .answerHeader(
@@ -118,6 +121,9 @@ public final class ReadRoutes {
                         .answerHeader(
                                 "Hadron-Expired",
                                 "The wanted offsets that were already deleted, if any.")
+                        .answerHeader(
+                                "Hadron-Undecoded",
+                                "The records that a search has passed without being able to decode them, if any.")
                         .answersList(RecordPreview.class, this::answer));
     }
 
@@ -130,7 +136,8 @@ public final class ReadRoutes {
                 () -> request.accepts(EVENTS) ? follow(request) : read(request));
     }
 
-    private static Selection selection(Request request, StartAt otherwise, String cursor) {
+    private Selection selection(
+            Request request, StartAt otherwise, String cursor, ReadBuffers memory) {
         String stream = request.stream();
         RecordFilter filter =
                 new RecordFilter(
@@ -144,12 +151,13 @@ public final class ReadRoutes {
                 Objects.requireNonNullElse(
                         Starts.checked(request, "--from", request.find(FROM), stream), otherwise),
                 cursor.isEmpty() || cursor.equals(NO_CURSOR) ? null : Cursor.parse(cursor),
-                filter,
+                filter.decoding(
+                        decoders.open(request, stream, memory), request.get(Decoders.DECODE)),
                 Objects.requireNonNullElse(request.find(PREVIEW), RecordCopy.WHOLE));
     }
 
     private HttpAnswer<List<RecordPreview>> read(Request request) {
-        Page page = search(request, selection(request, StartAt.first(), request.get(CURSOR)));
+        Page page = search(request);
         RecordJson form = RecordJson.forWriting(request.get(JSON_VALUES));
         HttpAnswer<List<RecordPreview>> answer =
                 HttpAnswer.json(
@@ -166,6 +174,9 @@ public final class ReadRoutes {
         if (progress.expired() > 0) {
             answer.header("Hadron-Expired", Long.toString(progress.expired()));
         }
+        if (progress.undecoded() > 0) {
+            answer.header("Hadron-Undecoded", Long.toString(progress.undecoded()));
+        }
         if (page.next() != null && !request.get(CURSOR).equals(NO_CURSOR)) {
             answer.header("Hadron-Cursor", page.next().text());
         }
@@ -175,7 +186,10 @@ public final class ReadRoutes {
         return answer;
     }
 
-    private Page search(Request request, Selection selection) {
+    private Page search(Request request) {
+        ReadBuffers memory = new ReadBuffers(budget.open(request.exchange().team()));
+        request.afterAnswer(_ -> memory.close());
+        Selection selection = selection(request, StartAt.first(), request.get(CURSOR), memory);
         Cursor cursor = selection.cursor();
         boolean backwards = cursor == null ? request.has(LAST) : cursor.isBackwards();
         if (request.has(LAST) && (request.has(COUNT) || !backwards)) {
@@ -183,8 +197,6 @@ public final class ReadRoutes {
                     "last excludes count, and a cursor that leads forwards",
                     "Leave one of them out.");
         }
-        ReadBuffers memory = new ReadBuffers(budget.open(request.exchange().team()));
-        request.afterAnswer(_ -> memory.close());
         Effort effort =
                 new Effort(
                         memory,
@@ -213,13 +225,14 @@ public final class ReadRoutes {
         // A browser repeats its first address when it resumes, so the header goes before the
         // parameters.
         String resumed = Objects.requireNonNullElse(request.header("Last-Event-ID"), "");
+        ReadBuffers memory =
+                ReadBuffers.ofEventStream(budget.open(request.exchange().team()), Long.MAX_VALUE);
         Selection selection =
                 selection(
                         request,
                         StartAt.latest(),
-                        resumed.isBlank() ? request.get(CURSOR) : resumed);
-        ReadBuffers memory =
-                ReadBuffers.ofEventStream(budget.open(request.exchange().team()), Long.MAX_VALUE);
+                        resumed.isBlank() ? request.get(CURSOR) : resumed,
+                        memory);
         Follower follower = new Follower(request, selection, memory);
         RecordFeed feed =
                 new RecordFeed(

@@ -1,0 +1,95 @@
+package io.hadron.operations.decode;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.DescriptorProtos;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Links a Protobuf schema with its references, and with the files that registries take for granted.
+ */
+final class ProtoFiles {
+    private static final Pattern BUNDLED =
+            Pattern.compile("google/(protobuf|type)/[a-z_]+\\.proto");
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]+=*");
+    private static final String DECIMAL =
+            """
+            syntax = "proto3";
+            package confluent.type;
+            message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }
+            """;
+
+    private final Map<String, String> references;
+    private final Map<String, FileDescriptor> linked = new HashMap<>();
+    private final Set<String> begun = new HashSet<>();
+
+    private ProtoFiles(Map<String, String> references) {
+        this.references = references;
+        linked.put(DescriptorProtos.getDescriptor().getName(), DescriptorProtos.getDescriptor());
+    }
+
+    static FileDescriptor link(SchemaTexts texts) throws IOException {
+        return new ProtoFiles(texts.references()).link("schema", texts.root());
+    }
+
+    private FileDescriptor link(String name, String text) throws IOException {
+        if (!begun.add(name)) {
+            throw new IOException(name + " imports itself");
+        }
+        // Some clients register a descriptor, and some registries return it as it came.
+        FileDescriptorProto.Builder file =
+                BASE64.matcher(text).matches()
+                        ? FileDescriptorProto.newBuilder()
+                                .mergeFrom(Base64.getDecoder().decode(text))
+                        : ProtoText.parse(name, text);
+        List<String> names = List.copyOf(file.getDependencyList());
+        file.setName(name).clearDependency().clearPublicDependency().clearWeakDependency();
+        List<FileDescriptor> imports = new ArrayList<>();
+        for (String each : names) {
+            // A missing file often declares only options. If a type needs it, linking fails.
+            FileDescriptor found = imported(each);
+            if (found != null) {
+                file.addDependency(each).addPublicDependency(imports.size());
+                imports.add(found);
+            }
+        }
+        try {
+            return FileDescriptor.buildFrom(file.build(), imports.toArray(FileDescriptor[]::new));
+        } catch (DescriptorValidationException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private @Nullable FileDescriptor imported(String name) throws IOException {
+        if (!linked.containsKey(name)) {
+            String bundled = bundled(name);
+            String text = bundled == null ? references.get(name) : bundled;
+            if (text != null) {
+                linked.put(name, link(name, text));
+            }
+        }
+        return linked.get(name);
+    }
+
+    private static @Nullable String bundled(String name) throws IOException {
+        if (!BUNDLED.matcher(name).matches()) {
+            return name.equals("confluent/type/decimal.proto") ? DECIMAL : null;
+        }
+        try (InputStream in = ProtoFiles.class.getResourceAsStream("/" + name)) {
+            return in == null ? null : new String(in.readAllBytes(), UTF_8);
+        }
+    }
+}

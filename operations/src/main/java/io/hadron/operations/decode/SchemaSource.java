@@ -1,0 +1,16 @@
+package io.hadron.operations.decode;
+
+/** A registry with Confluent's REST API. Calls block for a bounded time. */
+public interface SchemaSource {
+    /**
+     * Returns the registry's JSON for one schema.
+     *
+     * @param subject empty if the number is an id; otherwise the number is a version
+     */
+    String read(String subject, int number) throws Undecodable;
+
+    /** Returns false if no registry is set. Records then stay as they are, without a cause. */
+    default boolean exists() {
+        return true;
+    }
+}
