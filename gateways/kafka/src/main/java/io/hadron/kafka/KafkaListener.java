@@ -4,6 +4,8 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.kafka.api.Area;
 import io.hadron.kafka.api.Routes;
 import io.hadron.kafka.net.Connections;
+import io.hadron.kafka.topic.TopicArea;
+import io.hadron.server.config.ServerConfig;
 import io.hadron.server.kafka.KafkaGateway;
 import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.network.ClientSocket;
@@ -27,6 +29,11 @@ public final class KafkaListener implements KafkaGateway {
 
     /** The entry for {@link java.util.ServiceLoader}. */
     public static final class Provider implements KafkaGateway.Factory {
+        @Override
+        public void check(ServerConfig config) {
+            TopicArea.check(config);
+        }
+
         @Override
         public KafkaGateway start(KafkaHost host) {
             KafkaListener listener = new KafkaListener(host, Areas.of(host));

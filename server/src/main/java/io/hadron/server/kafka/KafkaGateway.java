@@ -1,5 +1,6 @@
 package io.hadron.server.kafka;
 
+import io.hadron.server.config.ServerConfig;
 import io.hadron.server.network.ClientSocket;
 import io.netty.channel.ChannelHandler;
 
@@ -14,6 +15,9 @@ public interface KafkaGateway extends AutoCloseable {
 
     /** Found by {@link java.util.ServiceLoader}, and only with {@code kafka.enabled}. */
     interface Factory {
+        /** Checks the settings that need Kafka's library, and throws a {@code ConfigException}. */
+        void check(ServerConfig config);
+
         KafkaGateway start(KafkaHost host);
     }
 }

@@ -255,7 +255,7 @@ public final class HadronNode implements AutoCloseable {
             throws NodeStartException {
         if (config.kafka().enabled()) {
             var host = new NodeKafkaHost(config, identity, api, watch, buffers, metrics);
-            var factory = KafkaStart.findFactory();
+            var factory = KafkaStart.checkedFactory(config);
             kafka =
                     parts.openPort(
                             () ->

@@ -1,5 +1,7 @@
 package io.hadron.server.node;
 
+import io.hadron.server.config.ConfigException;
+import io.hadron.server.config.ServerConfig;
 import io.hadron.server.kafka.KafkaGateway;
 import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.network.KafkaPort;
@@ -24,7 +26,19 @@ final class KafkaStart implements AutoCloseable {
         this.boundPort = port.port();
     }
 
-    static KafkaGateway.Factory findFactory() throws NodeStartException {
+    static KafkaGateway.Factory checkedFactory(ServerConfig config) throws NodeStartException {
+        KafkaGateway.Factory factory = findFactory();
+        try {
+            factory.check(config);
+        } catch (ConfigException e) {
+            throw new NodeStartException(
+                    String.valueOf(e.getMessage()),
+                    "Use the names and values of Kafka's topic configs, such as retention.ms: 604800000.");
+        }
+        return factory;
+    }
+
+    private static KafkaGateway.Factory findFactory() throws NodeStartException {
         return ServiceLoader.load(KafkaGateway.Factory.class, KafkaGateway.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() ->

@@ -2,6 +2,7 @@ package io.hadron.kafka.topic;
 
 import io.hadron.kafka.api.Area;
 import io.hadron.kafka.api.Routes;
+import io.hadron.server.config.ServerConfig;
 import io.hadron.server.kafka.KafkaHost;
 import java.util.List;
 import org.apache.kafka.common.errors.SecurityDisabledException;
@@ -12,6 +13,11 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /** The requests on brokers, topics and configs. */
 public record TopicArea(KafkaHost host) implements Area {
+    /** Throws a {@code ConfigException} if the defaults of topics are wrong. */
+    public static void check(ServerConfig config) {
+        var _ = TopicCreation.of(config);
+    }
+
     @Override
     public void register(Routes routes) {
         long largestRecord = host.config().limits().recordBytes();
