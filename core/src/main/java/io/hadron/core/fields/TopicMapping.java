@@ -40,12 +40,18 @@ public record TopicMapping(long largestRecord, int level) {
     private static final String PRODUCER_TIME = "CreateTime";
     private static final long DEFAULT_FUTURE_MS = Duration.ofDays(1).toMillis();
 
+    /** Kafka's default, which the default size of records admits. */
+    private static final long DEFAULT_BATCH_BYTES = 1_048_588;
+
     /** The configs that are fields, with the values that apply if they are absent. */
     public static final Map<String, String> DEFAULTS = defaults();
 
     /** Replaces all fields that configs decide. A malformed number counts as absent. */
     public StreamSpec apply(StreamSpec spec, Map<String, String> configs) {
         long bytes = number(configs, RECORD, StreamSpec.DEFAULT_MAX_RECORD_SIZE.bytes());
+        if (bytes == DEFAULT_BATCH_BYTES && spec.maxRecordSize().bytes() != bytes) {
+            bytes = StreamSpec.DEFAULT_MAX_RECORD_SIZE.bytes();
+        }
         long mostBytes = Math.max(largestRecord, spec.maxRecordSize().bytes());
         return spec.withRetention(retention(configs))
                 .withMaxRecordSize(new DataSize(Math.clamp(bytes, 1, mostBytes)))
@@ -184,8 +190,7 @@ public record TopicMapping(long largestRecord, int level) {
         Map<String, String> values =
                 inForce(StreamSpec.standard().withRetention(Retention.COMPACTED), DELETE);
         values.put(POLICY, DELETE);
-        // The default size admits a batch with twelve further bytes, as Kafka's default does.
-        values.put(RECORD, Long.toString(StreamSpec.DEFAULT_MAX_RECORD_SIZE.bytes() + 12));
+        values.put(RECORD, Long.toString(DEFAULT_BATCH_BYTES));
         values.put(PAST, Long.toString(Long.MAX_VALUE));
         values.put(FUTURE, Long.toString(DEFAULT_FUTURE_MS));
         return Collections.unmodifiableMap(values);
