@@ -3,10 +3,13 @@ package io.hadron.kafka.topic;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.server.config.KafkaConfig;
 import io.hadron.server.kafka.KafkaHost;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
@@ -17,7 +20,29 @@ import org.jspecify.annotations.Nullable;
  * Nothing in them is secret, so every caller may read them.
  */
 final class BrokerConfigs {
+    private static final Map<String, ConfigDef.Type> TYPES = types();
+
     private BrokerConfigs() {}
+
+    static ConfigDef.Type type(String name) {
+        return TYPES.getOrDefault(name, ConfigDef.Type.INT);
+    }
+
+    /** Leaves out the settings that are whole numbers. */
+    private static Map<String, ConfigDef.Type> types() {
+        Map<String, ConfigDef.Type> types = new TreeMap<>();
+        TopicConfigs.KEYS
+                .keys()
+                .forEach((name, key) ->
+                        types.put(Objects.requireNonNullElse(synonym(name), name), key.type));
+        for (String flag :
+                List.of("auto.create.topics.enable", "delete.topic.enable", "log.cleaner.enable")) {
+            types.put(flag, ConfigDef.Type.BOOLEAN);
+        }
+        types.put("advertised.listeners", ConfigDef.Type.LIST);
+        types.put("broker.rack", ConfigDef.Type.STRING);
+        return types;
+    }
 
     /** Returns the broker's name for the default of a topic config, or null if it has none. */
     static @Nullable String synonym(String topicConfig) {

@@ -169,7 +169,8 @@ record ConfigReading(KafkaHost host) {
                         : inherited != null
                                 ? ConfigSource.STATIC_BROKER_CONFIG
                                 : ConfigSource.DEFAULT_CONFIG;
-        ConfigType type = key == null ? ConfigType.STRING : ConfigType.valueOf(key.type.name());
+        ConfigType type =
+                ConfigType.valueOf((key == null ? BrokerConfigs.type(name) : key.type).name());
         var entry =
                 new DescribeConfigsResourceResult()
                         .setName(name)

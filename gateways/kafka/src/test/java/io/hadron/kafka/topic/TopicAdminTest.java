@@ -226,6 +226,9 @@ class TopicAdminTest {
                         Integer.toString(get(admin.describeCluster().controller()).id()));
         assertThat(calls.config(broker, "default.replication.factor").value()).isEqualTo("1");
         assertThat(calls.config(broker, "message.max.bytes").value()).isEqualTo("1048588");
+        assertThat(List.of("num.partitions", "log.retention.ms", "advertised.listeners"))
+                .map(key -> calls.config(broker, key).type().name())
+                .containsExactly("INT", "LONG", "LIST");
         assertThat(calls.set(broker, "num.partitions", "2")).isEqualTo(Errors.INVALID_REQUEST);
     }
 
