@@ -1,10 +1,6 @@
 package io.hadron.links;
 
-import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
-import io.hadron.client.internal.ClientTools;
-import io.hadron.client.internal.progress.ProgressReading;
-import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
@@ -16,8 +12,6 @@ import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.progress.ProgressInstalls;
 import io.hadron.server.link.LinkHost;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,8 +24,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +58,7 @@ final class FollowingGroups implements ProgressSync {
 
     @Override
     public Map<Long, String> sync(
-            LinkHost host, ApiConnection door, HadronClient source, List<LedMirror> led)
+            LinkHost host, ApiConnection door, SourceLook source, List<LedMirror> led)
             throws InterruptedException {
         long startNanos = System.nanoTime();
         Map<ObjectId, Followers> followers = Followers.of(host.metadata());
@@ -113,21 +107,9 @@ final class FollowingGroups implements ProgressSync {
         warnings = next;
     }
 
-    private void copy(LinkHost host, HadronClient source, List<MirrorProgress> mirrors)
+    private void copy(LinkHost host, SourceLook source, List<MirrorProgress> mirrors)
             throws InterruptedException {
-        ProgressReading reading =
-                ClientTools.of(source.admin())
-                        .progress()
-                        .readForLink(
-                                mirrors.stream().map(each -> each.mirror.sourceName()).toList(),
-                                mirrors.stream()
-                                        .flatMap(each ->
-                                                Stream.concat(
-                                                        each.followers.groups().stream(),
-                                                        each.followers.schedules().stream()))
-                                        .distinct()
-                                        .toList());
-
+        Function<LedMirror, SourceProgress> reading = source.progress(mirrors);
         Map<ObjectId, Long> epochs = new HashMap<>();
         mirrors.forEach(
                 each -> epochs.put(each.mirror.stream().id(), each.mirror.stream().copy().epoch()));
@@ -175,17 +157,14 @@ final class FollowingGroups implements ProgressSync {
     }
 
     private static Deque<Install> choose(
-            MetadataView view, ProgressReading reading, List<MirrorProgress> mirrors) {
-        Map<Long, List<ProgressRow>> byStream =
-                reading.rows().stream().collect(Collectors.groupingBy(ProgressRow::stream));
+            MetadataView view,
+            Function<LedMirror, SourceProgress> reading,
+            List<MirrorProgress> mirrors) {
         Deque<Install> installs = new ArrayDeque<>();
         ConnectorGroups connectors = new ConnectorGroups(view);
         for (MirrorProgress each : mirrors) {
-            List<ProgressEntry> entries =
-                    byStream.getOrDefault(each.mirror.sourceStreamId(), List.of()).stream()
-                            .map(FollowingGroups::entry)
-                            .toList();
-            for (ProgressEntry entry : each.choose(reading, entries)) {
+            SourceProgress found = reading.apply(each.mirror);
+            for (ProgressEntry entry : each.choose(found.reading(), found.entries())) {
                 ControlGroup group =
                         view.controlGroup(
                                 ControlGroupKind.SPC,
@@ -206,14 +185,6 @@ final class FollowingGroups implements ProgressSync {
             }
         }
         return installs;
-    }
-
-    private static ProgressEntry entry(ProgressRow row) {
-        try {
-            return ProgressEntry.parseFrom(row.toBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static List<Install> nextStep(Deque<Install> open) {

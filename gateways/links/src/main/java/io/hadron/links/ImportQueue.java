@@ -1,6 +1,5 @@
 package io.hadron.links;
 
-import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.core.mirror.CopyPace;
 import io.hadron.core.model.DataSize;
 import java.util.ArrayDeque;
@@ -23,8 +22,8 @@ final class ImportQueue {
         this.pace = new CopyPace(rate == null ? Long.MAX_VALUE : rate.bytes());
     }
 
-    void add(PartitionCopy copy, CopiedPart part) {
-        add(new Entry(copy, part.batches().remaining(), () -> copy.store(part)));
+    void add(PartitionCopy copy, SourceBatches part) {
+        add(new Entry(copy, part.bytes().remaining(), () -> copy.store(part)));
     }
 
     /** Counts other bytes of the link. The action runs in their turn. */

@@ -1,5 +1,6 @@
 package io.hadron.links;
 
+import io.hadron.links.kafka.BrokerFetcher;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -8,7 +9,7 @@ import java.util.Objects;
  * Bounds the heap for large pushes. Each node of each source may send one batch beyond its window,
  * of up to 100 MiB. Thread-safe.
  */
-final class LargePushes {
+final class LargePushes implements BrokerFetcher.LargeAnswers {
     /** All nodes of a process share its heap. */
     static final LargePushes HEAP = new LargePushes(Runtime.getRuntime().maxMemory() / 4);
 
@@ -21,12 +22,14 @@ final class LargePushes {
     }
 
     /** Opens the account of one channel. */
-    synchronized void open(Object channel) {
+    @Override
+    public synchronized void open(Object channel) {
         held.put(channel, 0L);
     }
 
     /** Takes bytes for an open channel. Returns the reason against that; empty = taken. */
-    synchronized String take(Object channel, int bytes) {
+    @Override
+    public synchronized String take(Object channel, int bytes) {
         if (usedBytes + bytes <= mostBytes && held.containsKey(channel)) {
             held.merge(channel, (long) bytes, Long::sum);
             usedBytes += bytes;
@@ -47,7 +50,8 @@ final class LargePushes {
     }
 
     /** Returns all bytes of the channel. Later calls for the channel change nothing. */
-    synchronized void close(Object channel) {
+    @Override
+    public synchronized void close(Object channel) {
         usedBytes -= Objects.requireNonNullElse(held.remove(channel), 0L);
     }
 }

@@ -10,6 +10,7 @@ import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.links.kafka.KafkaProblem;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.FollowerStatus;
 import io.hadron.proto.wire.LinkNodeRequest;
@@ -116,11 +117,9 @@ record LinkAnswers(LinkHost host, NodeLinks links) implements LinkDesk {
     public LinkSourceResponse source(MetadataView view, LinkSourceRequest request)
             throws RequestFailure {
         LinkInfo link = link(view, request.getLink());
-        try (Source source = new Source(host, link)) {
-            return request.getEndsOfCount() == 0
-                    ? SourceListing.objects(source, request)
-                    : SourceListing.ends(source, request.getEndsOfList());
-        } catch (HadronException | CompletionException e) {
+        try (Source source = Source.of(host, link)) {
+            return source.answer(view, request);
+        } catch (HadronException | KafkaProblem | CompletionException e) {
             // The source's own code would make the caller doubt its own token.
             Barred why = SourceErrors.of(e);
             ErrorCode code =
@@ -139,7 +138,11 @@ record LinkAnswers(LinkHost host, NodeLinks links) implements LinkDesk {
                                             + ": "
                                             + why.problem())
                             .setAdvice(
-                                    "Check the source, the link's url, and the files token and ca.pem on each node.")
+                                    "Check the source, the link's url, and the files "
+                                            + (link.spec().isKafka()
+                                                    ? "username, password"
+                                                    : "token")
+                                            + " and ca.pem on each node.")
                             .build());
         }
     }

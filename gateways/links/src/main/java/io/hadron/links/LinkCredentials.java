@@ -7,6 +7,9 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.TlsOptions;
 import io.hadron.client.internal.text.TokenFile;
+import io.hadron.core.model.LinkSpec;
+import io.hadron.links.kafka.KafkaIdentity;
+import io.hadron.links.kafka.KafkaProblem;
 import io.hadron.proto.ErrorCode;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,18 +45,10 @@ final class LinkCredentials {
             throw unusable(
                     "credentials travel only over TLS, so the url must begin with hadron+tls://");
         }
-        if (directory.toString().isEmpty()) {
-            throw unusable("the credentials " + name + " need the setting links.directory");
-        }
-        Path folder = directory.resolve(name);
+        Path folder = folder(directory, name);
         Path token = optional(folder.resolve("token"));
-        Path authorities = optional(folder.resolve("ca.pem"));
-        Path certificate = optional(folder.resolve("client.pem"));
-        Path key = optional(folder.resolve("client.key"));
-        if ((certificate == null) != (key == null)) {
-            throw unusable(folder + " must have both client.pem and client.key, or none of them");
-        }
-        if (token == null && authorities == null && certificate == null) {
+        TlsOptions tls = tls(folder);
+        if (token == null && tls.equals(TlsOptions.defaults())) {
             throw unusable(folder + " has neither the file token nor ca.pem");
         }
         if (token != null) {
@@ -63,7 +58,35 @@ final class LinkCredentials {
                 throw unusable(String.valueOf(e.getMessage()));
             }
         }
-        return new Found(token, new TlsOptions(authorities, certificate, key));
+        return new Found(token, tls);
+    }
+
+    /** Blocks. Throws a {@link KafkaProblem} that names the unusable file. */
+    static KafkaIdentity forKafka(Path directory, LinkSpec link) {
+        try {
+            Path folder = link.credentials() == null ? null : folder(directory, link.credentials());
+            return KafkaIdentity.read(
+                    link, folder, folder == null ? TlsOptions.defaults() : tls(folder));
+        } catch (HadronException e) {
+            throw KafkaProblem.refused(e.fault().message());
+        }
+    }
+
+    private static Path folder(Path directory, String name) {
+        if (directory.toString().isEmpty()) {
+            throw unusable("the credentials " + name + " need the setting links.directory");
+        }
+        return directory.resolve(name);
+    }
+
+    private static TlsOptions tls(Path folder) {
+        Path authorities = optional(folder.resolve("ca.pem"));
+        Path certificate = optional(folder.resolve("client.pem"));
+        Path key = optional(folder.resolve("client.key"));
+        if ((certificate == null) != (key == null)) {
+            throw unusable(folder + " must have both client.pem and client.key, or none of them");
+        }
+        return new TlsOptions(authorities, certificate, key);
     }
 
     /** An unreadable ca.pem must not count as absent: the JVM's authorities would replace it. */

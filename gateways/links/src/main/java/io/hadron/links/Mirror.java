@@ -42,7 +42,7 @@ record Mirror(StreamInfo stream, MirrorSpec.Linked spec) {
     }
 
     String source() {
-        return spec.stream().toString();
+        return spec.sourceName();
     }
 
     long epoch() {

@@ -1,6 +1,5 @@
 package io.hadron.links;
 
-import io.hadron.client.admin.StreamMetadata;
 import io.hadron.control.node.CommandSender;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MirrorCommand;
@@ -9,6 +8,7 @@ import io.hadron.core.mirror.CopyState;
 import io.hadron.core.mirror.CopyStatus;
 import io.hadron.core.mirror.SourceSight;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.ObjectId;
 import io.hadron.server.api.link.LinkAccess;
@@ -52,9 +52,9 @@ final class MirrorNotes {
         this.host = host;
     }
 
-    void follow(PartitionCopy copy, SourceView view) {
+    void follow(PartitionCopy copy, SourceLook view) {
         Mirror mirror = copy.mirror();
-        StreamMetadata source = view.stream(mirror);
+        SourceLook.Shape source = view.shape(mirror);
         SourceSight sight = view.sight(mirror);
         if (source == null || !sight.fits(mirror.pin())) {
             return;
@@ -65,19 +65,25 @@ final class MirrorNotes {
                 mirror.epoch() == 0 || copy.status().state() == CopyState.COPYING
                         ? sight.partitions()
                         : present;
+        boolean dense = source.dense() && host.metadata().featureLevel() >= FeatureLevel.FROM_KAFKA;
+        // In a chain, the source may take its own kind after this mirror's first contact.
+        boolean otherKind = dense && mirror.epoch() == 0 && !mirror.stream().spec().isDense();
         if (mirror.pin() == null
+                || otherKind
                 || partitions > present
-                || !mirror.hasLimit(source.maxRecordBytes())) {
+                || !mirror.hasLimit(source.recordBytes())) {
+
             var pin = new MirrorState.Pin(UUID.fromString(sight.clusterId()), sight.streamId());
             (mirror.obstacle().isEmpty() ? pins : hindered)
                     .put(
                             mirror.id(),
                             new MirrorCommand.Pinned(
-                                    mirror.id(),
-                                    mirror.epoch(),
-                                    pin,
-                                    partitions,
-                                    new DataSize(source.maxRecordBytes())));
+                                            mirror.id(),
+                                            mirror.epoch(),
+                                            pin,
+                                            partitions,
+                                            new DataSize(source.recordBytes()))
+                                    .withDense(dense));
         }
     }
 
@@ -132,6 +138,9 @@ final class MirrorNotes {
             notes.add(
                     new MirrorCommand.Lost(
                             mirror.id(), mirror.epoch(), copy.partition, status.lostOffsets()));
+        }
+        if (mirror.pin() == null) {
+            return;
         }
         long lagMs = LinkThread.nowMs() - copy.machine.heldAtMs();
         long gainMs = mirror.storedLagMs(copy.partition) - lagMs;

@@ -1,10 +1,5 @@
 package io.hadron.links;
 
-import io.hadron.client.HadronClient;
-import io.hadron.client.internal.ClientTools;
-import io.hadron.client.internal.copy.CopiedPart;
-import io.hadron.client.internal.copy.CopyReader;
-import io.hadron.client.internal.copy.CopyRequest;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
@@ -15,19 +10,19 @@ import io.hadron.core.mirror.CopyMachine;
 import io.hadron.core.mirror.CopyState;
 import io.hadron.core.mirror.CopyStatus;
 import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ImportRequest;
 import io.hadron.proto.wire.ImportResponse;
-import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.link.LinkHost;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,21 +34,23 @@ final class PartitionCopy {
     private static final Payload NO_BATCHES = new HeapPayload(ByteBuffer.allocate(0));
 
     /** The way of an attempt's batches. */
-    record Way(HadronClient client, int windowBytes, ImportQueue queue) {}
+    record Way(SourceLook look, int windowBytes, ImportQueue queue) {}
 
     final long group;
     final int partition;
     final long term;
     final CopyMachine machine;
-    private final LinkHost host;
+    final MirrorStart start;
+    final LinkHost host;
     private final LinkThread thread;
     private Mirror mirror;
     private @Nullable Way way;
-    private @Nullable CopyReader reader;
+    private final AtomicLong wholeAtMs;
     private ImportResponse stored = ImportResponse.getDefaultInstance();
+    private long sourceStart;
     private boolean needsEnd = true;
     private final boolean takesTrims;
-    private volatile @Nullable SourceChannel channel;
+    private volatile SourceLook.@Nullable Feed feed;
 
     PartitionCopy(
             LinkHost host, LinkThread thread, Mirror mirror, ControlGroup group, long heldAtMs) {
@@ -64,6 +61,8 @@ final class PartitionCopy {
         this.partition = group.partition();
         this.term = group.term();
         this.machine = new CopyMachine(heldAtMs);
+        this.wholeAtMs = new AtomicLong(heldAtMs);
+        this.start = new MirrorStart(host, thread, this.group);
         this.takesTrims = new ConnectorGroups(host.metadata()).takesTrims(mirror);
     }
 
@@ -77,13 +76,24 @@ final class PartitionCopy {
 
     /** Returns the source's term of the open channel, or -1. Any thread. */
     long provenTerm() {
-        SourceChannel open = channel;
+        SourceLook.Feed open = feed;
         return open == null ? -1 : open.term();
+    }
+
+    /** Notes a time at which the copy held all records of its source, or none. Any thread. */
+    void lackedNoTombstone(long atMs) {
+        wholeAtMs.accumulateAndGet(atMs, Math::max);
+    }
+
+    /** Returns for how long the copy may have lacked a tombstone that it needs. Any thread. */
+    long exposedMs() {
+        return LinkThread.nowMs() - wholeAtMs.get();
     }
 
     /** Returns the copy for another term or epoch. */
     PartitionCopy successor(Mirror now, ControlGroup led) {
         var next = new PartitionCopy(host, thread, now, led, machine.heldAtMs());
+        next.lackedNoTombstone(wholeAtMs.get());
         if (machine.hasNewSource()
                 || !now.link().equals(mirror.link())
                 || !now.source().equals(mirror.source())) {
@@ -110,7 +120,8 @@ final class PartitionCopy {
     void judged(CopyInput.Verdict verdict, Way next) {
         // A larger window can wait for the next attempt. A smaller one protects the heap.
         if (way != null
-                && (!way.client().equals(next.client())
+                && (!way.look().connection().equals(next.look().connection())
+                        || next.look().outdates(this)
                         || next.windowBytes() < way.windowBytes())) {
             interrupt("the link connects again");
         }
@@ -129,7 +140,7 @@ final class PartitionCopy {
         if (needsEnd && !machine.isRunning(machine.attempt())) {
             needsEnd = false;
             append(
-                    0,
+                    request(),
                     NO_BATCHES,
                     end -> step(new CopyInput.Found(end.getEnd(), lostOffsets(end))),
                     _ -> needsEnd = true);
@@ -140,20 +151,38 @@ final class PartitionCopy {
         step(input, null);
     }
 
-    void step(CopyInput input, @Nullable CopiedPart part) {
+    /** Passes on an event of a feed. Any thread. */
+    void tell(CopyInput.OfAttempt input, @Nullable SourceBatches part) {
+        thread.execute(() -> {
+            step(input, part);
+            if (part != null && machine.isRunning(input.attempt())) {
+                sourceStart = part.start();
+                followStart();
+            }
+        });
+    }
+
+    private void followStart() {
+        if (mirror.stream().spec().isDense()) {
+            start.follow(Math.min(sourceStart, stored.getEnd()));
+        }
+    }
+
+    private void step(CopyInput input, @Nullable SourceBatches part) {
         try {
             for (CopyEffect effect : machine.step(input, LinkThread.nowMs())) {
                 perform(effect, part);
             }
+            lackedNoTombstone(machine.heldAtMs());
         } catch (RuntimeException e) {
             failed(e);
         }
     }
 
-    private void perform(CopyEffect effect, @Nullable CopiedPart part) {
+    private void perform(CopyEffect effect, @Nullable SourceBatches part) {
         switch (effect) {
-            case CopyEffect.Locate _ -> appendInAttempt(0, NO_BATCHES, () -> {});
-            case CopyEffect.Read(long attempt) -> read(attempt);
+            case CopyEffect.Locate _ -> appendInAttempt(request(), NO_BATCHES, () -> {});
+            case CopyEffect.Read _ -> read();
             case CopyEffect.Import _ ->
                     Objects.requireNonNull(way).queue().add(this, Objects.requireNonNull(part));
             case CopyEffect.Close _ -> close();
@@ -173,47 +202,31 @@ final class PartitionCopy {
         }
     }
 
-    private void read(long attempt) {
+    private void read() {
         Way over = Objects.requireNonNull(way);
-        CopyRequest request =
-                CopyRequest.following(
-                        Objects.requireNonNull(mirror.pin()).streamId(), partition, proof(stored));
-        if (host.metadata().featureLevel() >= FeatureLevel.SURVIVAL) {
-            request = request.withIds();
-        }
-        var next = new SourceChannel(thread, this, attempt);
-        channel = next;
-        reader =
-                ClientTools.of(over.client().admin())
-                        .copies()
-                        .read(mirror.source(), request, over.windowBytes(), next);
+        feed = over.look().read(this, proof(stored), over.windowBytes());
     }
 
     /** Appends a push of the running attempt. Its bytes return to the window after their commit. */
-    void store(CopiedPart part) {
+    void store(SourceBatches part) {
         try {
             // The tail cache keeps the batches, and its limit is one of direct memory.
-            Payload batches = host.buffers().allocate(part.batches().remaining());
-            batches.bytes().put(0, part.batches(), part.batches().position(), batches.size());
-            appendInAttempt(stored.getTerm(), batches, part.done());
+            Payload batches = host.buffers().allocate(part.bytes().remaining());
+            batches.bytes().put(0, part.bytes(), part.bytes().position(), batches.size());
+            appendInAttempt(
+                    request().setTerm(stored.getTerm()).setLineage(Lineage.encode(part.lineage())),
+                    batches,
+                    part.done());
             if (takesTrims) {
-                trim(Math.min(part.source().lowMark(), stored.getEnd()));
+                start.trim(Math.min(part.first(), stored.getEnd()));
             }
         } catch (RuntimeException | OutOfMemoryError e) {
             failed(e);
         }
     }
 
-    private void trim(long before) {
-        var led = LinkAccess.of(host.api()).partition(group);
-        if (led != null) {
-            led.shard()
-                    .execute(() -> {
-                        if (led.isServing() && before > led.log().lowMark()) {
-                            led.trim(before, _ -> {});
-                        }
-                    });
-        }
+    private ImportRequest.Builder request() {
+        return ImportRequest.newBuilder().setGroup(group);
     }
 
     /** A connector trims only records that it no longer needs. */
@@ -221,16 +234,17 @@ final class PartitionCopy {
         return takesTrims ? 0 : proof(answer).lostOffsets();
     }
 
-    private void appendInAttempt(long term, Payload batches, Runnable done) {
+    private void appendInAttempt(ImportRequest.Builder request, Payload batches, Runnable done) {
         long attempt = machine.attempt();
         append(
-                term,
+                request,
                 batches,
                 answer -> {
                     done.run();
                     if (machine.isRunning(attempt)) {
                         stored = answer;
                         step(new CopyInput.Stored(attempt, answer.getEnd(), lostOffsets(answer)));
+                        followStart();
                     }
                 },
                 failure ->
@@ -245,16 +259,16 @@ final class PartitionCopy {
     }
 
     private void append(
-            long term,
+            ImportRequest.Builder request,
             Payload batches,
             Consumer<ImportResponse> answered,
             Consumer<Failure> failed) {
-        ImportRequest request = ImportRequest.newBuilder().setGroup(group).setTerm(term).build();
+
         Reply<ImportResponse> reply =
                 Reply.of(
                         answer -> thread.execute(() -> answered.accept(answer)),
                         failure -> thread.execute(() -> failed.accept(failure)));
-        host.api().mirrorImports().append(request, batches, reply);
+        host.api().mirrorImports().append(request.build(), batches, reply);
     }
 
     private void failed(Throwable e) {
@@ -263,17 +277,13 @@ final class PartitionCopy {
     }
 
     private void close() {
-        SourceChannel open = channel;
+        SourceLook.Feed open = feed;
         if (open != null) {
             open.close();
-            channel = null;
-        }
-        needsEnd = true;
-        if (reader != null) {
-            reader.close();
-            reader = null;
+            feed = null;
             Objects.requireNonNull(way).queue().drop(this);
         }
+        needsEnd = true;
     }
 
     private void warn(String text) {

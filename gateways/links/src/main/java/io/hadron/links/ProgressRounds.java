@@ -1,6 +1,5 @@
 package io.hadron.links;
 
-import io.hadron.client.HadronClient;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Identity;
 import io.hadron.core.model.ObjectId;
@@ -32,7 +31,7 @@ final class ProgressRounds {
         this.thread = thread;
     }
 
-    void tick(HadronClient source, List<PartitionCopy> copies) {
+    void tick(SourceLook source, List<PartitionCopy> copies) {
         if (last.isDone() && LinkThread.nowMs() - begunMs >= INTERVAL_MS) {
             begunMs = LinkThread.nowMs();
             next(source, copies).thenAcceptAsync(found -> problems = found, thread);
@@ -52,7 +51,7 @@ final class ProgressRounds {
     /**
      * Begins a round after the running one. The result has the problems by the id of the mirror.
      */
-    CompletableFuture<Map<Long, String>> next(HadronClient source, List<PartitionCopy> copies) {
+    CompletableFuture<Map<Long, String>> next(SourceLook source, List<PartitionCopy> copies) {
         CompletableFuture<Map<Long, String>> result = new CompletableFuture<>();
         // A round whose caller has given up is left out, so that rounds do not pile up.
         last =
@@ -84,7 +83,7 @@ final class ProgressRounds {
                 index -> copies.containsKey(index) ? copies.get(index).provenTerm() : -1);
     }
 
-    private Map<Long, String> round(HadronClient source, List<LedMirror> led) {
+    private Map<Long, String> round(SourceLook source, List<LedMirror> led) {
         try (ApiConnection door =
                 host.api().connect(new Caller(0, "link", "this node", Identity.NODE))) {
             return led.isEmpty() ? Map.of() : sync.sync(host, door, source, led);

@@ -1,6 +1,5 @@
 package io.hadron.links;
 
-import io.hadron.client.HadronClient;
 import io.hadron.core.model.ObjectId;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.link.LinkHost;
@@ -11,7 +10,7 @@ import java.util.Map;
 interface ProgressSync {
     /** Blocks. Returns the problems by the id of the mirror. */
     Map<Long, String> sync(
-            LinkHost host, ApiConnection door, HadronClient source, List<LedMirror> led)
+            LinkHost host, ApiConnection door, SourceLook source, List<LedMirror> led)
             throws InterruptedException;
 
     /** Returns the last round's findings that do not prevent a promotion. Any thread. */

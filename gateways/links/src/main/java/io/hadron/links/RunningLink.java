@@ -1,6 +1,5 @@
 package io.hadron.links;
 
-import io.hadron.client.HadronClient;
 import io.hadron.core.mirror.CopyInput.Barred;
 import io.hadron.core.mirror.CopyState;
 import io.hadron.core.model.ObjectId;
@@ -40,7 +39,7 @@ final class RunningLink {
     private long lookedMs = LinkThread.nowMs();
     private long pauseMs;
     private CopyState logged = CopyState.COPYING;
-    private @Nullable HadronClient client;
+    private @Nullable SourceLook lastLook;
 
     RunningLink(
             LinkHost host, LinkThread thread, LinkInfo link, MirrorNotes notes, SourceEnds ends) {
@@ -48,7 +47,7 @@ final class RunningLink {
         this.thread = thread;
         this.link = link;
         this.notes = notes;
-        this.source = new Source(host, link);
+        this.source = Source.of(host, link);
         this.queue = new ImportQueue(thread, link.spec().rate());
         this.progress = new ProgressRounds(host, thread, ends);
         this.pipelines = new FollowingPipelines(new StateLine(host, thread, queue, ends));
@@ -69,8 +68,8 @@ final class RunningLink {
         if (!looking && now - lookedMs >= (anyIsDue() ? pauseMs : LOOK_MS)) {
             look();
         }
-        if (client != null) {
-            progress.tick(client, copies);
+        if (lastLook != null) {
+            progress.tick(lastLook, copies);
         }
     }
 
@@ -93,7 +92,7 @@ final class RunningLink {
         }
     }
 
-    private void looked(Map<ObjectId, Mirror> asked, @Nullable SourceView view, Throwable failure) {
+    private void looked(Map<ObjectId, Mirror> asked, @Nullable SourceLook view, Throwable failure) {
         looking = false;
         lookedMs = LinkThread.nowMs();
         if (copies.isEmpty()) {
@@ -116,12 +115,12 @@ final class RunningLink {
         pauseMs = anyIsDue() ? Math.clamp(2 * pauseMs, FIRST_PAUSE_MS, LONGEST_PAUSE_MS) : 0;
     }
 
-    private void admit(Map<ObjectId, Mirror> asked, SourceView view) {
-        client = view.client();
-        pipelines.line.view = view;
+    private void admit(Map<ObjectId, Mirror> asked, SourceLook view) {
+        lastLook = view;
+        pipelines.line.view = view instanceof SourceView hadron ? hadron : null;
         var way =
                 new PartitionCopy.Way(
-                        view.client(), queue.pace.windowBytes(budgetBytes, view.leaders()), queue);
+                        view, queue.pace.windowBytes(budgetBytes, view.leaders()), queue);
         for (PartitionCopy copy : copies) {
             Mirror mirror = asked.get(copy.mirror().id());
             // A pin that is newer than the view would make a good source look wrong.

@@ -1,135 +1,29 @@
 package io.hadron.links;
 
-import io.hadron.client.ClientOptions;
-import io.hadron.client.Fault;
-import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
-import io.hadron.client.NodeAddress;
-import io.hadron.client.internal.ClientTools;
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.SchemaObject.LinkInfo;
-import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.LinkSourceRequest;
+import io.hadron.proto.wire.LinkSourceResponse;
 import io.hadron.server.link.LinkHost;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** The client of one link on this node. Thread-safe; the methods block. */
-final class Source implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Source.class);
-    private static final long PATIENCE_SECONDS = 60;
-
-    private final LinkHost host;
-    private final LinkInfo link;
-    private final List<NodeAddress> addresses = new ArrayList<>();
-    private @Nullable HadronClient client;
-    private LinkCredentials.@Nullable Found files;
-    private boolean closed;
-
-    Source(LinkHost host, LinkInfo link) {
-        this.host = host;
-        this.link = link;
+/** The other end of one link, for this node. Thread-safe; the methods block. */
+interface Source extends AutoCloseable {
+    static Source of(LinkHost host, LinkInfo link) {
+        return link.spec().isKafka()
+                ? new KafkaLinkSource(host, link)
+                : new HadronSource(host, link);
     }
 
-    /** Finds the streams of mirrors. A view that would change or stop a mirror is a fresh one. */
-    SourceView look(List<Mirror> mirrors) {
-        List<String> names = mirrors.stream().map(Mirror::source).distinct().toList();
-        SourceView view = lookUp(names, false);
-        // One address may have passed to another cluster, while the others still lead to the
-        // source.
-        for (int i = addressCount(); i > 1 && view.isForeignTo(mirrors); i--) {
-            drop(view.client());
-            view = lookUp(names, false);
-        }
-        if (view.streams().wentBack() || mirrors.stream().anyMatch(view::hasNewsFor)) {
-            view = lookUp(names, true);
-        }
-        // The source was restored. A client ignores lower terms, and would keep asking the wrong
-        // leaders.
-        if (view.streams().wentBack()) {
-            drop(view.client());
-            view = lookUp(names, true);
-        }
-        return view;
-    }
+    /** Finds the sources of mirrors. A finding that would change or stop a mirror is confirmed. */
+    SourceLook look(List<Mirror> mirrors);
 
-    SourceView lookUp(List<String> names, boolean fresh) {
-        HadronClient asked = client();
-        try {
-            return new SourceView(
-                    asked, await(ClientTools.of(asked.admin()).linkSource().streams(names, fresh)));
-        } catch (CompletionException e) {
-            // A client stays with its first cluster. It outlives other errors, with the nodes that
-            // it has learned.
-            if (e.getCause() instanceof HadronException error
-                    && error.code() == ErrorCode.WRONG_CLUSTER) {
-                drop(asked);
-            }
-            throw e;
-        }
-    }
+    /** As {@link #look}, but with the present leaders. */
+    SourceLook lookAfresh(List<Mirror> mirrors);
 
-    static <T> T await(CompletableFuture<T> answer) {
-        return answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
-    }
-
-    synchronized HadronClient client() {
-        if (closed) {
-            throw HadronException.of(Fault.of(ErrorCode.UNAVAILABLE, "the link has changed"));
-        }
-        LinkCredentials.Found now =
-                LinkCredentials.find(
-                        host.config().links().directory(),
-                        link.spec().url(),
-                        link.spec().credentials());
-        if (client != null && !now.equals(files)) {
-            drop(client);
-        }
-        if (client == null) {
-            files = now;
-            client =
-                    now.client(nextUrl())
-                            .name("hadron-link-" + host.self())
-                            .onNotice(notice -> LOG.debug("link {}: {}", link.name(), notice))
-                            .connect();
-        }
-        return client;
-    }
-
-    /** Each new client begins with another address. */
-    private String nextUrl() {
-        ClientOptions given = ClientOptions.of(link.spec().url());
-        if (addresses.isEmpty()) {
-            addresses.addAll(given.addresses());
-        } else {
-            Collections.rotate(addresses, -1);
-        }
-        return (given.tls() == null ? "hadron://" : "hadron+tls://")
-                + addresses.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
-    }
-
-    private synchronized int addressCount() {
-        return addresses.size();
-    }
-
-    private synchronized void drop(HadronClient old) {
-        if (old.equals(client)) {
-            client = null;
-            old.close();
-        }
-    }
+    /** Answers an operator, who has no credentials for the source. */
+    LinkSourceResponse answer(MetadataView view, LinkSourceRequest request);
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        if (client != null) {
-            drop(client);
-        }
-    }
+    void close();
 }

@@ -1,29 +1,60 @@
 package io.hadron.links;
 
+import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.client.internal.copy.CopyListener;
+import io.hadron.client.internal.copy.CopyReader;
+import io.hadron.client.internal.copy.CopyRequest;
 import io.hadron.client.internal.copy.SourceEnds;
 import io.hadron.core.mirror.CopyInput;
 import io.hadron.core.mirror.CopyInput.Barred;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.proto.batch.Continuity;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the channel of one attempt into inputs of the machine. Runs on the client's event loop. */
-final class SourceChannel implements CopyListener {
-    private final LinkThread thread;
+final class SourceChannel implements CopyListener, SourceLook.Feed {
     private final PartitionCopy copy;
     private final long attempt;
+    private @Nullable CopyReader reader;
     private int admittedBytes;
     private volatile long term = -1;
 
-    SourceChannel(LinkThread thread, PartitionCopy copy, long attempt) {
-        this.thread = thread;
+    SourceChannel(PartitionCopy copy) {
         this.copy = copy;
-        this.attempt = attempt;
-        LargePushes.HEAP.open(this);
+        this.attempt = copy.machine.attempt();
     }
 
-    /** Returns the source's term, or -1. Any thread. */
-    long term() {
+    /** Link thread only. */
+    SourceChannel open(HadronClient client, Continuity proof, int windowBytes) {
+        Mirror mirror = copy.mirror();
+        CopyRequest request =
+                CopyRequest.following(
+                        Objects.requireNonNull(mirror.pin()).streamId(), copy.partition, proof);
+        if (copy.host.metadata().featureLevel() >= FeatureLevel.SURVIVAL) {
+            request = request.withIds();
+        }
+        if (!mirror.stream().spec().isDense()) {
+            request = request.spacedOnly();
+        }
+        LargePushes.HEAP.open(this);
+        try {
+            reader =
+                    ClientTools.of(client.admin())
+                            .copies()
+                            .read(mirror.source(), request, windowBytes, this);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+        return this;
+    }
+
+    @Override
+    public long term() {
         return term;
     }
 
@@ -53,24 +84,21 @@ final class SourceChannel implements CopyListener {
                         part.offset(),
                         part.next(),
                         source.committedEnd(),
-                        source.lowMark());
-        CopiedPart passed = admittedBytes == 0 ? part : returning(part, admittedBytes);
+                        source.lowMark(),
+                        source.neverWritten());
+        int large = admittedBytes;
         admittedBytes = 0;
-        thread.execute(() -> copy.step(push, passed));
-    }
-
-    private CopiedPart returning(CopiedPart part, int bytes) {
-        Runnable done = part.done();
-        return new CopiedPart(
-                part.offset(),
-                part.next(),
-                part.source(),
-                part.batches(),
-                part.proof(),
+        Runnable window = part.done();
+        Runnable done =
                 () -> {
-                    LargePushes.HEAP.giveBack(this, bytes);
-                    done.run();
-                });
+                    LargePushes.HEAP.giveBack(this, large);
+                    window.run();
+                };
+
+        copy.tell(
+                push,
+                new SourceBatches(
+                        part.batches(), part.lineage(), source.lowMark(), source.start(), done));
     }
 
     /** The link looks for the source once, instead of once for each partition. */
@@ -86,12 +114,15 @@ final class SourceChannel implements CopyListener {
         tell(new CopyInput.SourceFailed(attempt, barred.state(), barred.problem()));
     }
 
-    private void tell(CopyInput input) {
-        thread.execute(() -> copy.step(input));
+    private void tell(CopyInput.OfAttempt input) {
+        copy.tell(input, null);
     }
 
-    /** Any thread. */
-    void close() {
+    @Override
+    public void close() {
         LargePushes.HEAP.close(this);
+        if (reader != null) {
+            reader.close();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.hadron.links;
 import io.hadron.client.HadronException;
 import io.hadron.core.mirror.CopyInput.Barred;
 import io.hadron.core.mirror.CopyState;
+import io.hadron.links.kafka.KafkaProblem;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -18,6 +19,9 @@ final class SourceErrors {
         if ((failure instanceof CompletionException || failure instanceof ExecutionException)
                 && failure.getCause() != null) {
             return of(failure.getCause());
+        }
+        if (failure instanceof KafkaProblem problem) {
+            return new Barred(problem.state(), cut(problem.text()));
         }
         if (!(failure instanceof HadronException error)) {
             return new Barred(

@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 final class SourceListing {
     private SourceListing() {}
 
-    static LinkSourceResponse objects(Source source, LinkSourceRequest request) {
+    static LinkSourceResponse objects(HadronSource source, LinkSourceRequest request) {
         HadronClient client = source.client();
         // One attempt gives the cause before the caller's time is over.
-        Source.await(ClientTools.of(client.admin()).copies().clusterId());
+        HadronSource.await(ClientTools.of(client.admin()).copies().clusterId());
         LinkSourceResponse.Builder all = LinkSourceResponse.newBuilder();
         String kinds =
                 "Stream,Group"
@@ -73,7 +73,7 @@ final class SourceListing {
                                 stream.getRef().getNamespace() + "/" + stream.getRef().getName()));
     }
 
-    static LinkSourceResponse ends(Source source, List<String> names) {
+    static LinkSourceResponse ends(HadronSource source, List<String> names) {
         SourceView view = source.lookUp(names, true);
         Map<String, StreamMetadata> found = view.streams().found();
         Map<Long, Long> ends =

@@ -1,7 +1,5 @@
 package io.hadron.links;
 
-import io.hadron.client.HadronClient;
-import io.hadron.client.admin.StreamMetadata.PartitionMetadata;
 import io.hadron.core.mirror.CopyInput;
 import io.hadron.core.mirror.CopyInput.Barred;
 import io.hadron.core.mirror.CopyState;
@@ -10,11 +8,10 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.MirrorStatus;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -37,7 +34,7 @@ final class SourceProbe {
     /** The finding for one partition. The end is -1 unless the verdict admits the partition. */
     private record Seen(CopyInput.Verdict verdict, long end, int partitions) {}
 
-    private record Answer(@Nullable HadronClient client, List<Seen> partitions) {}
+    private record Answer(@Nullable SourceLook look, List<Seen> partitions) {}
 
     private final LinkThread thread;
     private final RunningLink link;
@@ -63,12 +60,15 @@ final class SourceProbe {
                                                 new Seen(SourceErrors.of(failure), -1, 0))))
                         .join();
         List<Seen> seen = answer.partitions();
+        SourceLook look = answer.look();
+        if (look != null) {
+            thread.execute(() ->
+                    copies.stream()
+                            .filter(look::outdates)
+                            .forEach(copy -> copy.interrupt("the source has a new leader")));
+        }
         long deadline = LinkThread.nowMs() + CATCH_UP_MS;
-        while (thread.ask(
-                        () ->
-                                indexes()
-                                        .anyMatch(
-                                                i -> isBehind(copies.get(i).status(), seen.get(i))))
+        while (thread.ask(() -> indexes().anyMatch(i -> isBehind(copies.get(i), seen.get(i))))
                 && LinkThread.nowMs() < deadline) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
         }
@@ -77,16 +77,16 @@ final class SourceProbe {
                 thread.ask(() -> copies.stream().map(copy -> copy.machine.attempt()).toList());
         List<MirrorStatus.Builder> rows =
                 thread.ask(() -> indexes().mapToObj(i -> row(copies.get(i), seen.get(i))).toList());
-        HadronClient client = answer.client();
+
         long askedNanos = System.nanoTime();
         List<List<PipelineCopy>> pipelines =
                 withProgress
                         ? thread.ask(() -> copies.stream().map(link.pipelines::of).toList())
                         : List.of();
-        if (withProgress && client != null) {
+        if (withProgress && look != null) {
             pipelines.forEach(each -> each.forEach(PipelineCopy::hurry));
             Map<Long, String> problems =
-                    thread.ask(() -> link.progress.next(client, copies))
+                    thread.ask(() -> link.progress.next(look, copies))
                             .completeOnTimeout(null, PROGRESS_MS, TimeUnit.MILLISECONDS)
                             .join();
             List<String> texts =
@@ -126,41 +126,40 @@ final class SourceProbe {
     }
 
     private Answer ask(List<Mirror> mirrors) {
-        SourceView view =
-                link.source.lookUp(mirrors.stream().map(Mirror::source).distinct().toList(), true);
+        SourceLook view = link.source.lookAfresh(mirrors);
         List<CopyInput.Verdict> verdicts =
                 indexes()
                         .mapToObj(i -> view.judge(mirrors.get(i), copies.get(i).partition))
                         .toList();
-        Map<Integer, PartitionMetadata> admitted = new HashMap<>();
-        indexes()
-                .filter(i -> verdicts.get(i) instanceof CopyInput.Admitted)
-                .forEach(i ->
-                        admitted.put(
-                                i,
-                                Objects.requireNonNull(view.stream(mirrors.get(i)))
-                                        .partitions()
-                                        .get(copies.get(i).partition)));
-        Map<Long, Long> ends = view.ends(List.copyOf(admitted.values()));
+        List<SourceLook.Place> admitted =
+                indexes()
+                        .filter(i -> verdicts.get(i) instanceof CopyInput.Admitted)
+                        .mapToObj(
+                                i -> new SourceLook.Place(mirrors.get(i), copies.get(i).partition))
+                        .toList();
+        Iterator<Long> ends = view.endsOf(admitted).iterator();
         List<Seen> seen = new ArrayList<>();
         for (int i = 0; i < copies.size(); i++) {
-            PartitionMetadata at = admitted.get(i);
-            long end = at == null ? -1 : ends.getOrDefault(at.group(), -1L);
+            boolean asked = verdicts.get(i) instanceof CopyInput.Admitted;
+            long end = asked ? ends.next() : -1;
             CopyInput.Verdict verdict =
-                    at != null && end < 0
+                    asked && end < 0
                             ? new Barred(
                                     CopyState.UNREACHABLE,
                                     "the source's partition has no leader that answers")
                             : verdicts.get(i);
             seen.add(new Seen(verdict, end, view.sight(mirrors.get(i)).partitions()));
         }
-        return new Answer(view.client(), seen);
+        return new Answer(view, seen);
     }
 
-    private static boolean isBehind(CopyStatus status, Seen seen) {
+    private static boolean isBehind(PartitionCopy copy, Seen seen) {
+        CopyStatus status = copy.status();
         return seen.end() >= 0
                 && !status.state().isStop()
-                && (status.state() != CopyState.COPYING || status.end() < seen.end());
+                && (status.state() != CopyState.COPYING
+                        || status.end() < seen.end()
+                        || copy.start.isBehind());
     }
 
     private static MirrorStatus.Builder row(PartitionCopy copy, Seen seen) {

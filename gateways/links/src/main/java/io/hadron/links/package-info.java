@@ -1,5 +1,5 @@
 /**
- * Fills the mirrors that a node leads. A Java client reads the source of each link, and the batches
+ * Fills the mirrors that a node leads. The source of a link is Hadron or Kafka, and the batches
  * enter through the door.
  */
 @NullMarked

@@ -1,0 +1,169 @@
+package io.hadron.links.kafka;
+
+import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressOwner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Reads the committed offsets of all groups that the link's user may describe. One call at a time.
+ */
+public final class KafkaGroupReader {
+    private static final String OFFSETS_TOPIC = "__consumer_offsets";
+
+    /**
+     * The result of one round.
+     *
+     * @param offsets by topic. A group that has lost all its offsets there has one entry of -1
+     * @param problems by topic: why offsets may be missing
+     * @param after the metadata after the read
+     */
+    public record Round(
+            Map<String, List<ProgressEntry>> offsets,
+            Map<String, String> problems,
+            KafkaLayout after) {}
+
+    private final BrokerLines lines;
+    private final KafkaLookup lookup;
+
+    /** The groups that had offsets in the last complete round, by topic. */
+    private final Map<String, Set<String>> readers = new HashMap<>();
+
+    private boolean sawGroups;
+
+    public KafkaGroupReader(BrokerLines lines, KafkaLookup lookup) {
+        this.lines = lines;
+        this.lookup = lookup;
+    }
+
+    /** Blocks. */
+    public Round read(Set<String> topics, KafkaLayout known) {
+        // Brokers without topic ids create this topic when they are asked for it.
+        boolean mayAsk =
+                sawGroups
+                        || known.topics().values().stream()
+                                .anyMatch(topic -> !topic.idText().isEmpty());
+        List<String> watched = mayAsk ? List.of(OFFSETS_TOPIC) : List.of();
+        KafkaLayout before = lookup.layout(watched, known.clusterId()::equals);
+        List<String> problems = new ArrayList<>();
+        List<CommittedOffsets> answers = ask(before.brokers(), topics, problems);
+        KafkaLayout after =
+                lookup.layout(
+                        Stream.concat(topics.stream(), watched.stream()).toList(),
+                        known.clusterId()::equals);
+        // No broker lists the groups of a partition that is offline, or on its way.
+        List<KafkaLayout.Partition> coordinators = after.topic(OFFSETS_TOPIC).partitions();
+        if (!coordinators.equals(before.topic(OFFSETS_TOPIC).partitions())
+                || coordinators.stream().anyMatch(each -> each.leader() == null)) {
+            problems.add("a partition of Kafka's " + OFFSETS_TOPIC + " has no steady leader");
+        }
+        Round round = new Round(new HashMap<>(), new HashMap<>(), after);
+        for (CommittedOffsets answer : answers) {
+            problems.addAll(answer.problems);
+            answer.stable.forEach((key, value) -> add(round, key, value));
+            answer.unread.forEach(
+                    (key, error) -> round.problems.put(key.topic(), unread(key.group(), error)));
+        }
+        for (String topic : topics) {
+            if (!problems.isEmpty()) {
+                round.problems.put(topic, problems.getFirst());
+            } else if (!round.problems.containsKey(topic)) {
+                addDeleted(round, topic);
+            }
+        }
+        return round;
+    }
+
+    private List<CommittedOffsets> ask(
+            List<BrokerAddress> brokers, Set<String> topics, List<String> problems) {
+        List<CommittedOffsets> answers = new ArrayList<>();
+        for (var call :
+                brokers.stream()
+                        .map(broker ->
+                                lines.ask(broker, line -> CommittedOffsets.ofAll(line, topics)))
+                        .toList()) {
+            try {
+                answers.add(call.join());
+            } catch (CompletionException e) {
+                problems.add(KafkaProblem.of(e).text());
+            }
+        }
+        Set<String> unlisted = new TreeSet<>();
+        topics.forEach(topic -> unlisted.addAll(readers.getOrDefault(topic, Set.of())));
+        for (CommittedOffsets answer : answers) {
+            answer.groups.forEach(unlisted::remove);
+            sawGroups |= !answer.groups.isEmpty();
+        }
+        for (Iterator<String> groups = unlisted.iterator();
+                groups.hasNext() && problems.isEmpty(); ) {
+            try {
+                answers.add(find(brokers.getFirst(), groups.next(), topics));
+            } catch (KafkaProblem e) {
+                problems.add(e.text());
+            }
+        }
+        return answers;
+    }
+
+    /** Only its coordinator can tell that a group is gone. */
+    private CommittedOffsets find(BrokerAddress broker, String group, Set<String> topics) {
+        FindCoordinatorResponseData found =
+                lines.with(
+                        broker,
+                        line ->
+                                line.call(
+                                        SourceApi.COORDINATOR,
+                                        _ -> new FindCoordinatorRequestData().setKey(group)));
+        KafkaProblem.check(found.errorCode(), "the group " + group);
+        return lines.with(
+                new BrokerAddress(found.host(), found.port()),
+                line -> new CommittedOffsets(line, List.of(group), topics));
+    }
+
+    private static String unread(String group, short error) {
+        return error == Errors.UNSTABLE_OFFSET_COMMIT.code()
+                ? "the group " + group + " has offsets in an open transaction"
+                : KafkaProblem.of(error, "an offset of the group " + group).text();
+    }
+
+    /** People delete a group to read a topic again. Its copied offsets would prevent that. */
+    private void addDeleted(Round round, String topic) {
+        Set<String> present =
+                round.offsets.getOrDefault(topic, List.of()).stream()
+                        .map(ProgressEntry::getName)
+                        .collect(Collectors.toSet());
+        for (String group : readers.getOrDefault(topic, Set.of())) {
+            if (!present.contains(group)) {
+                add(
+                        round,
+                        new CommittedOffsets.Key(group, topic, 0),
+                        new CommittedOffsets.Value(-1, ""));
+            }
+        }
+        readers.put(topic, present);
+    }
+
+    private static void add(Round round, CommittedOffsets.Key key, CommittedOffsets.Value value) {
+        round.offsets
+                .computeIfAbsent(key.topic(), _ -> new ArrayList<>())
+                .add(
+                        ProgressEntry.newBuilder()
+                                .setOwner(ProgressOwner.OWNER_KAFKA_GROUP)
+                                .setName(key.group())
+                                .setPartition(key.partition())
+                                .setHead(value.offset())
+                                .setKafkaMetadata(value.metadata())
+                                .build());
+    }
+}
