@@ -64,6 +64,7 @@ export default function LinkPage({ link }) {
   const names = mirrors?.map((mirror) => mirror.stream).sort() ?? [];
   const chosen = ticked.filter((name) => names.includes(name));
   const whole = linkStatusOf(status.data ?? []);
+  const kafka = /^kafka(\+tls)?:\/\//.test(described.data?.spec.url ?? '');
   const needs = [need('cluster: admin')];
   const header = described.data && {
     state: status.data && html`<${MirrorState} ...${whole} />`,
@@ -85,17 +86,18 @@ export default function LinkPage({ link }) {
           <${Figure} label="Lost offsets" value=${count(whole.lostOffsets)} hint="deleted before they were copied"
             tone=${whole.lostOffsets ? 'warning' : undefined} />
         <//>
-        <${LinkTabs} link=${link} status=${status} mirrors=${mirrors} chosen=${chosen} onChoose=${setTicked} />`}<//>
-      ${mirroring && html`<${MirrorDialog} link=${link} onClose=${() => setMirroring(false)} />`}
+        <${LinkTabs} link=${link} kafka=${kafka} status=${status} mirrors=${mirrors}
+          chosen=${chosen} onChoose=${setTicked} />`}<//>
+      ${mirroring && html`<${MirrorDialog} link=${link} kafka=${kafka} onClose=${() => setMirroring(false)} />`}
       ${promoting && html`
         <${PromoteDialog} link=${link} streams=${promoting} mirrors=${names} onClose=${() => setPromoting(null)} />`}
     <//>`;
 }
 
 /** @param {Link} link */
-function summary({ spec: { url, credentials, rate } }) {
-  return [`Copies from ${url}`, credentials && `credentials ${credentials}`, rate && `up to ${rate}/s a node`]
-    .filter(Boolean).join(' · ');
+function summary({ spec: { url, credentials, rate, kafka } }) {
+  return [`Copies from ${url}`, credentials && `credentials ${credentials}`, kafka?.mechanism,
+    rate && `up to ${rate}/s a node`].filter(Boolean).join(' · ');
 }
 
 /** @param {MirrorPartition[]} rows @returns {Mirror[]} */
@@ -119,8 +121,8 @@ function mirrorColumns({ chosen, onChoose }) {
   ];
 }
 
-/** @param {{link: string, status: Loaded<MirrorPartition[]>, mirrors?: Mirror[]} & Choice} props */
-function LinkTabs({ link, status, mirrors, ...choice }) {
+/** @param {{link: string, kafka: boolean, status: Loaded<MirrorPartition[]>, mirrors?: Mirror[]} & Choice} props */
+function LinkTabs({ link, kafka, status, mirrors, ...choice }) {
   const [tab, setTab] = useParam('tab', 'mirrors');
   const shared = { link, error: status.error };
   const partitions = status.data?.map((row) => ({ ...row, state: stateOf(row) }));
@@ -133,7 +135,7 @@ function LinkTabs({ link, status, mirrors, ...choice }) {
     { id: 'document', label: 'Document', body: html`
       <${ObjectDocument} kind="Link" name=${link} onDeleted=${() => go('/links')}
         loss="The source is not changed. A link with mirrors cannot be deleted: promote or delete them first." />` },
-  ];
+  ].filter(({ id }) => !kafka || id !== 'groups');
   return html`
     <${Tabs} tabs=${tabs} value=${tab} onChange=${setTab} />
     ${(tabs.find(({ id }) => id === tab) ?? tabs[0]).body}`;

@@ -46,7 +46,7 @@ export default function LinkList() {
   const empty = forbidden
     ? html`<${Empty} icon="lock" text=${forbidden} />`
     : html`
-      <${Empty} icon="link" text="No link yet. A link copies streams from another cluster."
+      <${Empty} icon="link" text="No link yet. A link copies streams from another cluster, or topics from Kafka."
         command="hadron apply -f link.yaml" />`;
   return html`
     <${Page} title="Links" actions=${create}>

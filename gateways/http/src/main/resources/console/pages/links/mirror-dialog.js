@@ -7,17 +7,20 @@ import { html } from '../../kit/html.js';
 import { Notes } from '../../kit/notes.js';
 import { useLoad } from '../../kit/poll.js';
 import { useNamespace } from '../../kit/router.js';
+import { Notice } from '../../kit/state.js';
+import { Text } from '../../kit/text.js';
 import { requireSamePlan, whyNotApply } from '../documents/changes.js';
 import { PlanView, realChanges, summaryOf } from '../documents/plan.js';
 
-/** @import { MirrorResult } from 'hadron-api' */
+/** @import { MirrorResult, Omission } from 'hadron-api' */
 
 // Each preview makes the source list its objects.
 const TYPING_MS = 400;
 
-/** @param {{link: string, onClose: () => void}} props */
-export function MirrorDialog({ link, onClose }) {
-  const [text, setText] = useState(`${useNamespace() || '*'}/*`);
+/** @param {{link: string, kafka: boolean, onClose: () => void}} props */
+export function MirrorDialog({ link, kafka, onClose }) {
+  const namespace = useNamespace();
+  const [text, setText] = useState(kafka ? '*' : `${namespace || '*'}/*`);
   const [groups, setGroups] = useState(true);
   const [pipelines, setPipelines] = useState(false);
   const [connectors, setConnectors] = useState(false);
@@ -40,6 +43,7 @@ export function MirrorDialog({ link, onClose }) {
     return send('POST', route, { query });
   }
 
+  const examples = kafka ? 'orders or order-*' : 'shop/orders or shop/*';
   const waiting = preview.loading ? 'Asking the source for its streams.' : 'There is no preview.';
   return html`
     <${ActionDialog} wide label="Mirror" title="Mirror streams of ${link}" onClose=${onClose} run=${mirror}
@@ -49,16 +53,21 @@ export function MirrorDialog({ link, onClose }) {
       command=${['link', 'mirror', link, groups && '--groups', pipelines && '--pipelines',
         connectors && '--connectors', replace && '--allow-data-loss', '--', ...pattern]}
       done=${(/** @type {MirrorResult} */ result) => `Mirrored: ${summaryOf(result)}`}>
-      <${Field} label="Streams of the source"
-        hint="Such as shop/orders or shop/*, separated by spaces. Later streams are not added on their own.">
+      <${Field} label="${kafka ? 'Topics' : 'Streams'} of the source"
+        hint="Such as ${examples}, separated by spaces. Later ones are not added on their own.">
         <input autofocus class="mono" autocomplete="off" spellcheck=${false} value=${text}
           onInput=${onValue(setText)} />
       <//>
-      <${Check} checked=${groups} onChange=${setGroups}>Also follow their groups, and mirror their dead letters<//>
-      <${Check} checked=${pipelines} onChange=${setPipelines}>
-        Also follow their pipelines and schedules, and mirror the outputs
+      <${Check} checked=${groups} onChange=${setGroups}>
+        Also follow their groups, and mirror ${kafka ? 'the state of Streams jobs' : 'their dead letters'}
       <//>
-      <${Check} checked=${connectors} onChange=${setConnectors}>Also follow their connectors, with their progress<//>
+      ${!kafka && html`
+        <${Check} checked=${pipelines} onChange=${setPipelines}>
+          Also follow their pipelines and schedules, and mirror the outputs
+        <//>
+        <${Check} checked=${connectors} onChange=${setConnectors}>
+          Also follow their connectors, with their progress
+        <//>`}
       <${Check} checked=${replace} onChange=${setReplace}>
         Allow data loss: replace local streams and groups of these names
       <//>
@@ -76,5 +85,20 @@ function Preview({ plan }) {
   return html`
     <b>${summaryOf(plan)}</b>
     <${Notes} notes=${plan.warnings} />
+    <${Omissions} rows=${plan.omissions} />
     <${PlanView} plan=${{ ...plan, changes, problems }} />`;
+}
+
+/** @param {{rows?: Omission[]}} props names come from the source, so they are shown as a user's text */
+function Omissions({ rows = [] }) {
+  return rows.length > 0 && html`
+    <${Notice} tone="warning" title="These do not carry over as they are">
+      <ul class="omissions" tabindex="0" aria-label="Omissions">
+        ${rows.map(({ kind, name, reason, topics }) => html`
+          <li>
+            <b><${Text} multiline value="${kind} ${name}" /></b>
+            <p><${Text} multiline value=${topics.length > 0 ? `${reason} (${topics.join(', ')})` : reason} /></p>
+          </li>`)}
+      </ul>
+    <//>`;
 }

@@ -19,7 +19,7 @@ const MEND = 'Mend the cause. The link tries again by itself.';
 const ADVICE = {
   diverged: `${STOPPED} Promote the mirror, or delete it and mirror the stream again.`,
   'source-gone': `${STOPPED} Promote or delete the mirror. If another cluster answers, correct the link's url.`,
-  stale: `${STOPPED} Raise the source's tombstoneTime, then delete the mirror and mirror the stream again.`,
+  stale: `${STOPPED} Let the source keep tombstones longer, then delete the mirror and mirror the stream again.`,
   unreachable: 'Check the source and the network. The link tries again by itself. Promote only if the source is gone.',
   leaderless: 'Check the nodes of this cluster.',
   lagging: "Check the link's rate, the network, and open transactions at the source.",

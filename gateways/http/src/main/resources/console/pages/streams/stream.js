@@ -85,7 +85,8 @@ export default function StreamPage({ namespace, name }) {
     <${Page} title=${html`<${Text} value=${name} />`} subtitle=${data && summary(data)} actions=${data && actions}
       state=${badges?.map((badge) => html`<span class="badge neutral">${badge}</span>`)}>
       <${Await} of=${described}>${(/** @type {DescribedStream} */ found) => html`
-        ${mirror?.link && html`<${MirrorLine} stream=${stream} link=${mirror.link} source=${mirror.stream} />`}
+        ${mirror?.link && html`
+          <${MirrorLine} stream=${stream} link=${mirror.link} source=${mirror.topic ?? mirror.stream} />`}
         <${Findings} object="Stream/${stream}" />
         ${charts && html`<${Traffic} stream=${stream} />`}
         <${StreamTabs} key=${found.id} described=${found} />
@@ -100,9 +101,10 @@ export default function StreamPage({ namespace, name }) {
 
 /** @param {DescribedStream} stream */
 function summary(stream) {
-  const { partitions, replicas, retention: { time } = {} } = stream.spec;
+  const { partitions, replicas, offsets, timestamps, retention: { time } = {} } = stream.spec;
   const copies = [plural(partitions, 'partition'), plural(replicas, 'replica')];
-  return [...copies, sizeOf(stream), time && `keeps up to ${time}`].filter(Boolean).join(' · ');
+  const kinds = [offsets === 'dense' && 'dense offsets', timestamps === 'broker' && 'broker timestamps'];
+  return [...copies, sizeOf(stream), time && `keeps up to ${time}`, ...kinds].filter(Boolean).join(' · ');
 }
 
 /**

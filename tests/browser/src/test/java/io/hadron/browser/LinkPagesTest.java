@@ -123,6 +123,33 @@ class LinkPagesTest extends OrdersTest {
         }
     }
 
+    @Test
+    void thePreviewOfALinkFromKafkaListsWhatDoesNotCarryOver() {
+        here.apply(
+                "{kind: Link, metadata: {name: %s}, spec: {url: 'kafka://%s'}}"
+                        .formatted(space, node().address()));
+        String plan =
+                """
+                {"applied": false, "changes": [], "problems": [], "warnings": [],
+                 "summary": {"create": 0, "change": 0, "replace": 0, "delete": 0, "none": 0},
+                 "omissions": [
+                  {"kind": "acl", "name": "User:<b>", "reason": "is not copied", "topics": []},
+                  {"kind": "config", "name": "flush.ms=1", "reason": "has no effect", "topics": ["a", "b"]}]}
+                """;
+        page.route(
+                "**/links/*/mirror?*",
+                route -> route.fulfill(new Route.FulfillOptions().setBody(plan)));
+        signIn(here, here.adminToken());
+        open(here, "/links/" + space);
+
+        press("Mirror streams");
+        assertThat(page.getByLabel("Topics of the source")).hasValue("*");
+        assertThat(page.locator(".omissions li"))
+                .containsText(new String[] {"acl User:<b>", "has no effect (a, b)"});
+        assertThat(dialog()).not().containsText("pipelines");
+        assertThat(Look.flaws(page, "omissions")).isEmpty();
+    }
+
     private String row(int partition) {
         String state =
                 partition == 700
