@@ -68,6 +68,10 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    String url() {
+        return "hadron://" + String.join(",", addresses);
+    }
+
     String brokers() {
         return String.join(",", brokers);
     }
@@ -129,7 +133,7 @@ final class Cluster implements AutoCloseable {
     }
 
     private HadronClient connect() {
-        return HadronClient.connect("hadron://" + String.join(",", addresses));
+        return HadronClient.connect(url());
     }
 
     @Override
