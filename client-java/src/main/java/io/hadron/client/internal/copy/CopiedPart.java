@@ -22,20 +22,4 @@ public record CopiedPart(
         ByteBuffer batches,
         @Nullable Lineage lineage,
         Continuity proof,
-        Runnable done) {
-
-    /** A push of a spaced stream. */
-    public CopiedPart(
-            long offset,
-            long next,
-            SourceEnds source,
-            ByteBuffer batches,
-            Continuity proof,
-            Runnable done) {
-        this(offset, next, source, batches, null, proof, done);
-    }
-
-    public CopiedPart withDone(Runnable other) {
-        return new CopiedPart(offset, next, source, batches, lineage, proof, other);
-    }
-}
+        Runnable done) {}
