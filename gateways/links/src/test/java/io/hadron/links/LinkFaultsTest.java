@@ -38,7 +38,7 @@ class LinkFaultsTest {
         target.awaitCaughtUp(stream);
     }
 
-    private static Path coldBackup(Site source, int node) throws IOException {
+    static Path coldBackup(Site source, int node) throws IOException {
         Path backup = source.folder.resolve("backup-" + node);
         try (Stream<Path> files = Files.walk(source.data(node))) {
             for (Path file : files.toList()) {
