@@ -62,10 +62,10 @@ final class FinalRead {
                 .forEach(consumers -> readGroup(lowMark, consumers, letters));
         compareReplicas();
         long allowed = cluster.retention().allowed(group);
-        return stream.log().lowMark() > allowed
+        return stream.firstOffset() > allowed
                 ? List.of(
                         "P1: the low mark is "
-                                + stream.log().lowMark()
+                                + stream.firstOffset()
                                 + ", retention allowed "
                                 + allowed)
                 : List.of();
@@ -125,7 +125,7 @@ final class FinalRead {
      * one; the consumer groups know about it.
      */
     private long lowMark(StreamController stream) {
-        long lowMark = stream.log().lowMark();
+        long lowMark = stream.firstOffset();
         for (SimGroup group : cluster.port().controller().consumerGroups()) {
             if (machine().explain(group.id(), lowMark)
                     instanceof OffsetFate.BelowLowMark(long mark)) {

@@ -1,5 +1,6 @@
 package io.hadron.simulation;
 
+import io.hadron.simulation.broker.Retention;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionDesk;
 import io.hadron.core.partition.IntentTable;
@@ -121,7 +122,7 @@ final class KafkaRun {
         if (leader != null && partition != null) {
             leader.inTurn(() -> {
                 if (partition.isServing()) {
-                    partition.trim(before, _ -> {});
+                    Retention.delete(partition, before);
                 }
             });
         }

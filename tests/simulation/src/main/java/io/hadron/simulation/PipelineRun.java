@@ -1,5 +1,6 @@
 package io.hadron.simulation;
 
+import io.hadron.simulation.broker.Retention;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.pipeline.PipelineTerm;
@@ -266,7 +267,7 @@ final class PipelineRun {
                                                 .shard()
                                                 .execute(() -> {
                                                     if (partition.isServing()) {
-                                                        partition.trim(passed, _ -> {});
+                                                        Retention.delete(partition, passed);
                                                     }
                                                 }),
                                 _ -> {}));

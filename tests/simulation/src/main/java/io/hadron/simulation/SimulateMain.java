@@ -21,7 +21,7 @@ public final class SimulateMain {
     private static final String USAGE_LINE =
             "usage: hadron simulate [--seeds N] [--from S] [--millis M] [--nodes N] [--clients N]"
                     + " [--transactions] [--outbox] [--pipelines] [--compaction] [--kafka] [--mirror] [--workflows] [--schedules] [--ledger] [--disasters] [--heal] [--dormant]"
-                    + " [--without KIND,KIND] [--bug NAME] [--threads N] [--all] [--history] [--shrink] | --table";
+                    + " [--offsets dense|spaced] [--without KIND,KIND] [--bug NAME] [--threads N] [--all] [--history] [--shrink] | --table";
 
     private SimulateMain() {}
 

@@ -1,5 +1,7 @@
 package io.hadron.simulation;
 
+import java.util.Locale;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.FaultKind;
 import picocli.CommandLine.Option;
@@ -10,7 +12,7 @@ final class SimulateRequest {
 
     long seeds = 1_000;
     int threads = Runtime.getRuntime().availableProcessors();
-    SimulationOptions options = SimulationOptions.seed(1);
+    SimulationOptions options = SimulationOptions.seed(1).withOffsets(null);
 
     @Option(names = "--all")
     boolean all;
@@ -80,7 +82,10 @@ final class SimulateRequest {
                     (mirror ? "--mirror" : "--workflows")
                             + " takes no other mode: each seed draws its own features");
         }
-        if (schedules && (added || mirror || workflows)) {
+        if (workflows && options.offsets() == OffsetKind.DENSE) {
+throw new IllegalArgumentException("--workflows runs at feature level 12, which has no dense streams; use --ledger");
+}
+if (schedules && (added || mirror || workflows)) {
             throw new IllegalArgumentException("--schedules takes no other mode");
         }
         if (ledger && (added || mirror || workflows || schedules)) {
@@ -154,7 +159,12 @@ final class SimulateRequest {
         options = options.withClients((int) Arguments.number("--clients", value, 0, 1_000));
     }
 
-    @Option(names = "--bug")
+    @Option(names = "--offsets")
+void setOffsets(String value) {
+options = options.withOffsets(named("--offsets", value.toUpperCase(Locale.ROOT), OffsetKind.values()));
+}
+
+@Option(names = "--bug")
     void setBug(String value) {
         options = options.withBug(named("--bug", value, PlantedBug.values()));
     }

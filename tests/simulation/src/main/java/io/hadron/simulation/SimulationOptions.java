@@ -1,5 +1,8 @@
 package io.hadron.simulation;
 
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -19,6 +22,7 @@ import java.util.stream.Collectors;
  * @param clients maximum number of clients of each kind; 0 = random
  * @param without kinds of faults to leave out
  * @param load the clients of the run
+ * @param offsets the kind of all streams; null = the seed draws it
  */
 public record SimulationOptions(
         long seed,
@@ -27,7 +31,7 @@ public record SimulationOptions(
         int nodes,
         int clients,
         Set<FaultKind> without,
-        Load load) {
+        Load load, @Nullable OffsetKind offsets) {
 
     public static final long DEFAULT_FAULTY_MS = 5_000;
 
@@ -42,18 +46,27 @@ public record SimulationOptions(
         }
     }
 
-    public static SimulationOptions seed(long seed) {
+    /** A run on spaced streams, for which the seeds that tests name were chosen. */
+public static SimulationOptions seed(long seed) {
         return new SimulationOptions(
-                seed, DEFAULT_FAULTY_MS, PlantedBug.NONE, 0, 0, Set.of(), Load.PLAIN);
-    }
+                seed, DEFAULT_FAULTY_MS, PlantedBug.NONE, 0, 0, Set.of(), Load.PLAIN, OffsetKind.SPACED);
+}
+
+public SimulationOptions withOffsets(@Nullable OffsetKind kind) {
+return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, load, kind);
+}
+
+private SimulationOptions with(Load other) {
+return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, other, offsets);
+}
 
     public SimulationOptions withSeed(long other) {
-        return new SimulationOptions(other, faultyMs, bug, nodes, clients, without, load);
+        return new SimulationOptions(other, faultyMs, bug, nodes, clients, without, load, offsets);
     }
 
     public SimulationOptions withBug(PlantedBug planted) {
         return new SimulationOptions(
-                seed, faultyMs, planted, nodes, clients, without, load.atLeast(loadFor(planted)));
+                seed, faultyMs, planted, nodes, clients, without, load.atLeast(loadFor(planted)), offsets);
     }
 
     private static Load loadFor(PlantedBug bug) {
@@ -93,58 +106,68 @@ public record SimulationOptions(
     }
 
     public SimulationOptions withTransactions() {
-        return new SimulationOptions(
-                seed, faultyMs, bug, nodes, clients, without, load.atLeast(Load.TRANSACTIONS));
+        return with(load.atLeast(Load.TRANSACTIONS));
     }
 
     public SimulationOptions withOutTable() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.OUT_TABLE);
+        return with(Load.OUT_TABLE);
     }
 
     public SimulationOptions withPipelines() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.PIPELINES);
+        return with(Load.PIPELINES);
     }
 
     public SimulationOptions withCompaction() {
-        return new SimulationOptions(
-                seed, faultyMs, bug, nodes, clients, without, load.atLeast(Load.COMPACTION));
+        return with(load.atLeast(Load.COMPACTION));
     }
 
     public SimulationOptions withKafka() {
-        return new SimulationOptions(
-                seed, faultyMs, bug, nodes, clients, without, load.atLeast(Load.KAFKA));
+        return with(load.atLeast(Load.KAFKA));
     }
 
     public SimulationOptions withMirror() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.MIRROR);
+        return with(Load.MIRROR);
     }
 
     public SimulationOptions withWorkflows() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.WORKFLOWS);
+        return with(Load.WORKFLOWS);
     }
 
     public SimulationOptions withSchedules() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.SCHEDULES);
+        return with(Load.SCHEDULES);
     }
 
     public SimulationOptions withDisasters() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.DISASTERS);
+        return with(Load.DISASTERS);
     }
 
     public SimulationOptions withLedger() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.LEDGER);
+        return with(Load.LEDGER);
     }
 
     public SimulationOptions withHealing() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.HEAL);
+        return with(Load.HEAL);
     }
 
     public SimulationOptions withDormancy() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.DORMANT);
+        return with(Load.DORMANT);
     }
 
-    /** Draws the faults of the run. */
-    Mixture mixture(Dice dice) {
+    /** Draws the faults of the run, and its kind of offsets. */
+Mixture mixture(Dice dice) {
+Mixture faults = faults(dice);
+return isDense() ? faults.withDenseOffsets() : faults;
+}
+
+/** Uses dice of its own, so that a seed has the same faults with both kinds. */
+private boolean isDense() {
+if (load == Load.WORKFLOWS || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_12) {
+return false; // feature level 12 has no dense streams
+}
+return bug.needsDenseOffsets() || offsets == OffsetKind.DENSE || (offsets == null && bug == PlantedBug.NONE && new Dice(~seed).chance(0.5));
+}
+
+private Mixture faults(Dice dice) {
         if (load == Load.HEAL) {
             // No operator removes nodes here.
             return Mixture.draw(
@@ -168,21 +191,21 @@ public record SimulationOptions(
     }
 
     public SimulationOptions withNodes(int number) {
-        return new SimulationOptions(seed, faultyMs, bug, number, clients, without, load);
+        return new SimulationOptions(seed, faultyMs, bug, number, clients, without, load, offsets);
     }
 
     public SimulationOptions withClients(int number) {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, number, without, load);
+        return new SimulationOptions(seed, faultyMs, bug, nodes, number, without, load, offsets);
     }
 
     public SimulationOptions lasting(long millis) {
-        return new SimulationOptions(seed, millis, bug, nodes, clients, without, load);
+        return new SimulationOptions(seed, millis, bug, nodes, clients, without, load, offsets);
     }
 
     public SimulationOptions without(FaultKind kind) {
         var more = EnumSet.of(kind);
         more.addAll(without);
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, more, load);
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, more, load, offsets);
     }
 
     /** The command line that replays this run. */
@@ -207,7 +230,8 @@ public record SimulationOptions(
                     case HEAL -> " --heal";
                     case MIRROR -> " --mirror";
                 }
-                + (nodes == 0 ? "" : " --nodes " + nodes)
+                + (offsets == null ? "" : " --offsets " + offsets.name().toLowerCase(Locale.ROOT))
++ (nodes == 0 ? "" : " --nodes " + nodes)
                 + (clients == 0 ? "" : " --clients " + clients)
                 + (without.isEmpty() ? "" : " --without " + names());
     }

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The tests that every mode of the simulator has. {@code -Dhadron.simulation.seeds=N} and {@code
  * -Dhadron.simulation.from=S} choose another range of seeds. The pinned seeds alone must reach all
- * goals, so the check of the coverage does not depend on that range.
+ * goals, so the check of the coverage does not depend on that range. They play on spaced
+ * streams, while each seed of the range draws its kind of offsets.
  */
 abstract class SimulatedMode {
     private static final String SEARCH = "hadron.simulation.search";
@@ -45,7 +46,7 @@ abstract class SimulatedMode {
     void everySeedHoldsEveryPromiseAndThePinnedOnesReachEveryGoal() {
         long from = Long.getLong("hadron.simulation.from", 1);
         int threads = Runtime.getRuntime().availableProcessors();
-        var batch = SeedBatch.run(options.withSeed(from), seeds, threads);
+        var batch = SeedBatch.run(options.withOffsets(null).withSeed(from), seeds, threads);
         batch.allBad().forEach(SimulatedMode::checkPromises);
 
         Set<String> reached = new TreeSet<>();
@@ -67,9 +68,9 @@ abstract class SimulatedMode {
     @Test
     @Tag("slow")
     void aSeedReplaysExactly() {
-        checkReplay(pinned().getFirst());
+        checkReplay(options.withSeed(pinned().getFirst()));
         for (int seed = 1; seed <= replays(); seed++) {
-            checkReplay(seed);
+            checkReplay(options.withOffsets(null).withSeed(seed));
         }
     }
 
@@ -85,8 +86,7 @@ abstract class SimulatedMode {
         assertThat(run.problems()).as("%s%n%s", command, run.mixture()).isEmpty();
     }
 
-    private void checkReplay(int seed) {
-        SimulationOptions run = options.withSeed(seed);
+    private void checkReplay(SimulationOptions run) {
         assertThat(Simulation.run(run)).as(run.commandLine()).isEqualTo(Simulation.run(run));
     }
 

@@ -65,6 +65,7 @@ public final class Audit {
 
     private final SimController controller;
     private final Directory directory;
+private final DenseChecker dense;
     private final Set<ServedTerm> served = new HashSet<>();
     private final Map<Long, Committed> committed = new HashMap<>();
     private final Set<NodeId> amnesiacs = new HashSet<>();
@@ -76,6 +77,7 @@ public final class Audit {
     public Audit(SimController controller, Directory directory) {
         this.controller = controller;
         this.directory = directory;
+this.dense = new DenseChecker(controller, this::problem);
         CompactedSetup compacted = controller.compacted();
         if (compacted != null) {
             watch(compacted.partition(), published::committed);
@@ -195,7 +197,7 @@ public final class Audit {
         ControlGroup group = Objects.requireNonNull(controller.inTerm(log.group(), log.term()));
         // A leader commits up to an entry of its own term. Its disk may lag behind its followers,
         // and each disk may still hold an older entry there, which is yet to be truncated.
-        // The leader of a mirror may commit older entries with the mark of its term.
+        // A term that starts with a mark commits older entries with it.
         boolean marked = log.terms().isMarkedAt(end);
         int epoch =
                 RecordBatchLayout.leaderEpochOf(marked ? log.terms().termAt(end - 1) : log.term());
@@ -224,9 +226,10 @@ public final class Audit {
                 break;
             }
             known.entries.put(entry.base, entry);
+ByteBuffer batch = Objects.requireNonNull(disk.batch(log.group(), at));
+dense.committed(group, batch);
             Consumer<ByteBuffer> watcher = watchers.get(log.group());
             if (watcher != null) {
-                ByteBuffer batch = Objects.requireNonNull(disk.batch(log.group(), at));
                 known.watched.add(batch.duplicate());
                 watcher.accept(batch);
             }
@@ -242,10 +245,11 @@ public final class Audit {
 
     /** Accepts that a group has lost its entries from an offset on, and drops its watchers. */
     public void lost(long group, long end) {
-        Committed known = Objects.requireNonNull(committed.get(group));
+        Committed known = committed.computeIfAbsent(group, _ -> new Committed());
         known.entries.tailMap(end).clear();
         known.end = end;
         watchers.remove(group);
+dense.lost(group, end);
     }
 
     /** Passes the batches below an offset to the watchers that have come since {@link #lost}. */
@@ -266,7 +270,11 @@ public final class Audit {
                         && stored.last >= original.last);
     }
 
-    public PublishedLog published() {
+    DenseChecker dense() {
+return dense;
+}
+
+public PublishedLog published() {
         return published;
     }
 

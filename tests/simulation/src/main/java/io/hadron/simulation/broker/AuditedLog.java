@@ -1,5 +1,6 @@
 package io.hadron.simulation.broker;
 
+import io.hadron.core.replication.TermKind;
 import io.hadron.control.log.LogListener;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
@@ -29,7 +30,7 @@ record AuditedLog(
     }
 
     private void reachedByMirror(Situation situation) {
-        if (log.terms().hasMarks()) {
+        if (log.terms().starts().stream().anyMatch(start -> start.kind() == TermKind.MIRROR_MARK)) {
             history.add(new Observation.Reached(situation.name()));
         }
     }

@@ -146,7 +146,7 @@ public final class ChannelLink {
                     new ReadChannel(
                             partition,
                             new LinkFeed<>(),
-                            Math.max(from, partition.log().lowMark()),
+                            Math.max(from, partition.firstOffset()),
                             Integer.MAX_VALUE);
             onLoss = reader::close;
             reader.start();

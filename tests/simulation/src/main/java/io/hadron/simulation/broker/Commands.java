@@ -1,5 +1,6 @@
 package io.hadron.simulation.broker;
 
+import io.hadron.core.cluster.RaiseStarts;
 import io.hadron.control.node.CommandSender;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.ReportEstablished;
@@ -42,7 +43,12 @@ record Commands(NodeId node, Life life, ControllerPort port, Audit audit, Plante
                                             new MetadataOutcome.EstablishedReported(
                                                     accepted, List.of()))));
         }
-        port.submit(
+        if (bug == PlantedBug.DENSE_START_NOT_COMMITTED && command instanceof RaiseStarts raise) {
+var accepted = raise.starts().stream().map(RaiseStarts.Start::group).toList();
+result.complete(new SubmitResult.Done(new MetadataOutcome.EstablishedReported(accepted, List.of())));
+return result;
+}
+port.submit(
                 node,
                 () -> port.controller().apply(command),
                 outcome -> life.run(() -> result.complete(new SubmitResult.Done(outcome))));

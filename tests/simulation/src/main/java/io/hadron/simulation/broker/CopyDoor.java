@@ -1,5 +1,7 @@
 package io.hadron.simulation.broker;
 
+import org.jspecify.annotations.Nullable;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.consumer.ProgressReader;
 import io.hadron.control.consumer.StateCalls;
@@ -47,13 +49,14 @@ public record CopyDoor(Broker broker, long group) {
      * Imports batches. Without batches, only asks for the mirror's end.
      *
      * @param term 0 = any
-     */
+ * @param lineage null unless the batches are those of a dense stream
+ */
     public void append(
-            long term, List<ByteBuffer> batches, boolean byLink, Reply<ImportResponse> reply) {
+            long term, List<ByteBuffer> batches, @Nullable Lineage lineage, boolean byLink, Reply<ImportResponse> reply) {
         ImportRequest request =
                 ImportRequest.newBuilder()
                         .setGroup(group)
-                        .setTerm(term)
+                        .setTerm(term).setLineage(Lineage.encode(lineage))
                         .setTimeoutMs(TIMEOUT_MS)
                         .build();
         atPartition(

@@ -49,7 +49,7 @@ public final class CopyLink {
                         listener.failed((Failure) header);
                     }
                 });
-        request.setWindowBytes(dice.pick(List.of(500, 2_000, 8_000)));
+        request.setTakesDense(true).setWindowBytes(dice.pick(List.of(500, 2_000, 8_000)));
         link.call(() -> open(request.build()));
     }
 

@@ -1,5 +1,6 @@
 package io.hadron.simulation.broker;
 
+import io.hadron.control.stream.StreamController;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -9,7 +10,16 @@ public final class Retention {
     private final Map<Long, Long> allowed = new HashMap<>();
     private boolean stopped;
 
-    void allowed(long group, long lowMark) {
+    /** Deletes as a client's trim does: exactly in a dense stream, and otherwise by batches. */
+public static void delete(StreamController partition, long before) {
+if (partition.spec().isDense()) {
+partition.start().follow(before);
+} else {
+partition.trim(before, _ -> {});
+}
+}
+
+void allowed(long group, long lowMark) {
         allowed.merge(group, lowMark, Math::max);
     }
 

@@ -66,7 +66,7 @@ public final class SimOperator {
         long start = surroundings.now();
         int back = surroundings.dice().between(0, 60);
         operate(stream -> {
-            long offset = Math.max(stream.log().lowMark(), stream.log().committedEnd() - back);
+            long offset = Math.max(stream.firstOffset(), stream.log().committedEnd() - back);
             return new ConsumerInput.Seek(group, offset);
         });
         // Messages are delayed by less than this timeout, so the seek cannot take effect later.

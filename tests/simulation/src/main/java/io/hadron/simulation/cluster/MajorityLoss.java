@@ -1,5 +1,6 @@
 package io.hadron.simulation.cluster;
 
+import io.hadron.core.replication.TermIndex;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.model.ControlGroup;
@@ -86,12 +87,11 @@ public record MajorityLoss(RunScene scene, long partition, long consumers) {
                         Objects.requireNonNull(scene.cluster.leader(group)).replica(group));
         DiskView disk = scene.cluster.written(log.node());
         byte[] stored = disk.state(group, StoredKey.SNAPSHOT_END.bytes());
-        long least =
-                Math.max(
-                        log.terms().starts().getLast().offset() + 1,
+        TermIndex.Start start = log.terms().starts().getLast();
+long least = Math.max(start.offset() + (start.marked() ? 0 : 1),
                         stored == null ? 0 : ByteBuffer.wrap(stored).getLong());
         long end = least + scene.dice.between(0, (int) (log.committedEnd() - least));
-        ByteBuffer last = disk.batch(group, end - 1);
+        ByteBuffer last = end == 0 ? null : disk.batch(group, end - 1);
         end = last == null ? end : BatchFrame.lastOffset(last, 0) + 1;
         scene.cluster.audit().lost(group, end);
         return new StoreOp.TruncateSuffix(group, end);

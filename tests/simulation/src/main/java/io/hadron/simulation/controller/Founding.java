@@ -1,5 +1,6 @@
 package io.hadron.simulation.controller;
 
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.ChangeSet;
@@ -66,9 +67,11 @@ final class Founding {
                     Duration.ofMillis(1_500),
                     1_000);
 
-    private MetadataState state = MetadataState.genesis();
+    private final @Nullable OffsetKind offsets;
+private MetadataState state = MetadataState.genesis();
 
-    Founding(int nodes, int level) {
+    Founding(int nodes, int level, @Nullable OffsetKind offsets) {
+this.offsets = offsets;
         apply(new MetadataCommand.RaiseLevel(null, level, 0));
         for (int number = 1; number <= nodes; number++) {
             var node = new NodeId(number);
@@ -81,7 +84,7 @@ final class Founding {
 
     /** Adds the objects of a run with a mirror or backups. */
     void addMirrors(int replicas, MirrorPlan plan) {
-        apply(new MirrorObjects(plan, replicas).first());
+        apply(new MirrorObjects(plan, replicas, offsets).first());
         if (plan.hasController()) {
             addController(replicas);
         }
@@ -175,7 +178,7 @@ final class Founding {
                         OpenTransactions.SKIP);
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredObject(name("table"), Labels.NONE, wish, Origin.NONE),
+                        new DesiredObject(name("table"), Labels.NONE, wish.withOffsets(offsets), Origin.NONE),
                         new DesiredObject(name("keyed"), Labels.NONE, spec, Origin.NONE));
         apply(
                 MetadataCommand.ApplyChangeSet.of(
@@ -214,7 +217,7 @@ final class Founding {
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredObject(name("prices"), Labels.NONE, wish, Origin.NONE),
+                        new DesiredObject(name("prices"), Labels.NONE, wish.withOffsets(offsets), Origin.NONE),
                         endless("pool", "prices", OpenTransactions.SKIP),
                         endless("single", "prices", OpenTransactions.SKIP, Ordering.NONE, 1),
                         endless("lanes", "prices", OpenTransactions.SKIP, Ordering.KEY, 20));
@@ -297,7 +300,7 @@ final class Founding {
                 Origin.NONE);
     }
 
-    private static DesiredObject stream(QualifiedName name, int replicas) {
+    private DesiredObject stream(QualifiedName name, int replicas) {
         var wish =
                 new StreamSpec(
                         StreamType.STANDARD,
@@ -305,7 +308,7 @@ final class Founding {
                         replicas,
                         Retention.UNLIMITED,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
-        return new DesiredObject(name, Labels.NONE, wish, Origin.NONE);
+        return new DesiredObject(name, Labels.NONE, wish.withOffsets(offsets), Origin.NONE);
     }
 
     /** The command that changes the number of replicas of a stream. */

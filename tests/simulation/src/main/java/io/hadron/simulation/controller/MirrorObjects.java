@@ -1,5 +1,6 @@
 package io.hadron.simulation.controller;
 
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
@@ -28,7 +29,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of a run with a mirror or backups. Each copy has a namespace of its own. */
-public record MirrorObjects(MirrorPlan plan, int replicas) {
+public record MirrorObjects(MirrorPlan plan, int replicas, @Nullable OffsetKind offsets) {
     public static final QualifiedName SOURCE = QualifiedName.parse("simulated/orders");
     public static final QualifiedName LEDGER = QualifiedName.parse("simulated/ledger");
     public static final QualifiedName HANDLERS = QualifiedName.parse("simulated/handlers");
@@ -115,7 +116,7 @@ public record MirrorObjects(MirrorPlan plan, int replicas) {
                         replicas,
                         compacted ? CompactedSetup.RETENTION : Retention.UNLIMITED,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
-        return new DesiredObject(name, Labels.NONE, wish.withMirror(origin), Origin.NONE)
+        return new DesiredObject(name, Labels.NONE, wish.withOffsets(offsets).withMirror(origin), Origin.NONE)
                 .omitting(new OmittedCounts(origin instanceof MirrorSpec.Linked, false));
     }
 

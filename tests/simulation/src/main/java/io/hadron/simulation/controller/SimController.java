@@ -1,5 +1,6 @@
 package io.hadron.simulation.controller;
 
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.GroupTerm;
 import io.hadron.core.cluster.MetadataCommand.LearnerChange;
@@ -49,7 +50,9 @@ public final class SimController {
     /** One decision: the resulting state, and the events for the nodes. */
     private record Decision(MetadataState state, List<MetadataEvent> events) {}
 
-    private final GroupIds ids;
+    private final Load load;
+private final @Nullable OffsetKind offsets;
+private final GroupIds ids;
     private final Duration dormantAfter;
     private final @Nullable TransactionSetup transactions;
     private final @Nullable TableSetup table;
@@ -67,13 +70,15 @@ public final class SimController {
 
     /** Creates the initial nodes and groups; see {@link Founding}. */
     public SimController(
-            int nodes, int replicas, Load load, Dedupe.IdKind idKind, @Nullable RunPlan plan) {
+            int nodes, int replicas, Load load, Dedupe.IdKind idKind, @Nullable RunPlan plan, boolean dense) {
         // The model of workflows has the rules of their first level. The shop raises the level.
         int level =
-                plan instanceof WorkflowPlan && load != Load.DISASTERS
+                plan instanceof WorkflowPlan && load != Load.DISASTERS && !dense
                         ? FeatureLevel.WORKFLOWS
                         : FeatureLevel.NEWEST;
-        var founding = new Founding(nodes, level);
+        this.load = load;
+this.offsets = dense ? OffsetKind.DENSE : null;
+var founding = new Founding(nodes, level, offsets);
         this.plan = plan;
         this.dormantAfter = Duration.ofMillis(load == Load.DORMANT ? 250 : 0);
         switch (plan) {
@@ -94,7 +99,16 @@ public final class SimController {
         this.view = changed(List.of());
     }
 
-    /** Applies a command directly, without the network. */
+    public Load load() {
+return load;
+}
+
+/** The kind of offsets in the documents of all streams; null = spaced. */
+public @Nullable OffsetKind offsets() {
+return offsets;
+}
+
+/** Applies a command directly, without the network. */
     public MetadataOutcome apply(MetadataCommand command) {
         Transition transition = MetadataMachine.apply(state, state.version() + 1, command);
         state = transition.state();

@@ -1,5 +1,6 @@
 package io.hadron.simulation.ledger;
 
+import io.hadron.simulation.controller.Load;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.ChangeSet;
@@ -57,7 +58,7 @@ public final class LedgerRun implements RunPart {
         this.dice = scene.dice;
         this.crew = dice.pick(List.of(1, 1, 2));
         long graphSeed = dice.between(0, 1 << 30);
-        // A run with disasters is founded at the newest level, and keeps its partitions.
+        // A run with disasters or dense streams is founded at the newest level.
         boolean steady = scene.controller().state().featureLevel() == FeatureLevel.NEWEST;
         boolean raisesLater = dice.chance(0.1) && !steady && scene.bug == PlantedBug.NONE;
         boolean safeguards = !raisesLater && scene.bug != PlantedBug.LEDGER_RULES_OF_LEVEL_12;
@@ -86,7 +87,7 @@ public final class LedgerRun implements RunPart {
             scene.scheduler.after(
                     dice.between(500, 3_000), () -> upgrade(new ShopGraph(graphSeed, true)));
         }
-        if (dice.chance(0.2) && safeguards && !steady) {
+        if (dice.chance(0.2) && safeguards && scene.controller().load() != Load.DISASTERS) {
             scene.scheduler.after(dice.between(500, 4_000), this::grow);
         }
         if (mixture.size().nodes() > 1 && dice.chance(0.3)) {

@@ -145,7 +145,7 @@ final class PartitionMove {
         }
         scene.<ImportResponse>call(
                 target,
-                (door, reply) -> door.append(0, next, false, reply),
+                (door, reply) -> door.append(0, next, log.lineage(), false, reply),
                 answer -> {
                     if (answer == null) {
                         then.accept(false);

@@ -1,5 +1,7 @@
 package io.hadron.simulation.mirror;
 
+import org.jspecify.annotations.Nullable;
+import io.hadron.proto.batch.Lineage;
 import com.google.protobuf.ByteString;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.history.Rule;
@@ -52,12 +54,12 @@ public final class SavedLog {
         first = 0;
     }
 
-    private void write(ByteBuffer pushed, PartitionEnd end) {
+    private void write(CopyPush header, ByteBuffer pushed, PartitionEnd end) {
         long settled =
                 scene.bug == PlantedBug.BACKUP_FORGETS_INTENTS ? end.end() : end.settledEnd();
         proof =
                 CopiedBatches.save(
-                        pushed, proof, settled, end.end(), end.open()::contains, this::add);
+                        pushed, proof, settled, end.end(), end.open()::contains, this::add).tracing(Lineage.decode(header.getLineage()), header.getOffset(), Math.min(end.end(), header.getNext()));
     }
 
     private void add(ByteBuffer batch) {
@@ -83,7 +85,12 @@ public final class SavedLog {
         return all;
     }
 
-    private final class Reading implements CopyLink.Listener {
+    /** Returns the lineage of the last point, or null for a spaced stream. */
+public @Nullable Lineage lineage() {
+return scene.controller().offsets() == null ? null : proof.keptFrom(first).lineage(0, Long.MAX_VALUE);
+}
+
+private final class Reading implements CopyLink.Listener {
         private final PartitionEnd end;
         private final Consumer<Boolean> then;
         private final CopyLink link;
@@ -121,7 +128,7 @@ public final class SavedLog {
                 end(false);
                 return;
             }
-            write(pushed, end);
+            write(header, pushed, end);
             if (header.getNext() >= end.end()) {
                 end(true);
             } else if (pushed.hasRemaining()) {

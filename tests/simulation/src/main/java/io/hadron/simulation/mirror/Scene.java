@@ -1,5 +1,6 @@
 package io.hadron.simulation.mirror;
 
+import io.hadron.simulation.broker.Retention;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
@@ -58,8 +59,8 @@ public final class Scene extends RunScene {
      */
     boolean create(Function<MirrorObjects, MetadataCommand> command) {
         int replicas = stream(MirrorObjects.SOURCE).spec().replicas();
-        if (apply(command.apply(new MirrorObjects(plan, replicas)))
-                || (!isFaulty() && apply(command.apply(new MirrorObjects(plan, 1))))) {
+        if (apply(command.apply(new MirrorObjects(plan, replicas, controller().offsets())))
+                || (!isFaulty() && apply(command.apply(new MirrorObjects(plan, 1, controller().offsets()))))) {
             return true;
         }
         if (!isFaulty()) {
@@ -114,7 +115,7 @@ public final class Scene extends RunScene {
                 StreamController partition = leader.partitions().partition(group);
                 if (partition != null && partition.isServing()) {
                     trimmed.merge(group, before, Math::max);
-                    partition.trim(before, _ -> {});
+                    Retention.delete(partition, before);
                 }
             });
         }

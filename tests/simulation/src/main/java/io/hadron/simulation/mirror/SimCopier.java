@@ -1,5 +1,6 @@
 package io.hadron.simulation.mirror;
 
+import io.hadron.proto.batch.Lineage;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MirrorCommand;
@@ -51,7 +52,8 @@ final class SimCopier {
     private final CopyMachine machine = new CopyMachine(0);
     private ImportResponse located = ImportResponse.getDefaultInstance();
     private ByteBuffer pushed = ByteBuffer.allocate(0);
-    private @Nullable CopyLink link;
+    private @Nullable Lineage lineage;
+private @Nullable CopyLink link;
     private MirrorState.@Nullable Stop stop;
     private long source;
     private long nextReportMs;
@@ -126,7 +128,7 @@ final class SimCopier {
                             known.epoch(),
                             pin,
                             1,
-                            StreamSpec.DEFAULT_MAX_RECORD_SIZE));
+                            StreamSpec.DEFAULT_MAX_RECORD_SIZE).withDense(stream.spec().isDense()));
         }
         long lost = status().lostOffsets();
         if (lost > known.part(0).lostOffsets()) {
@@ -179,7 +181,7 @@ final class SimCopier {
         for (CopyEffect effect : machine.step(input, now())) {
             switch (effect) {
                 case CopyEffect.Locate(long attempt) ->
-                        append(attempt, 0, List.of(), answer -> located = answer);
+                        append(attempt, 0, List.of(), null, answer -> located = answer);
                 case CopyEffect.Read(long attempt) -> read(attempt);
                 case CopyEffect.Import(long attempt) -> {
                     CopyLink from = Objects.requireNonNull(link);
@@ -187,7 +189,7 @@ final class SimCopier {
                     append(
                             attempt,
                             located.getTerm(),
-                            MirrorSabotage.imported(scene.bug, pushed),
+                            MirrorSabotage.imported(scene.bug, pushed), lineage,
                             _ -> from.grant(bytes));
                 }
                 case CopyEffect.Close() -> disconnect();
@@ -202,7 +204,7 @@ final class SimCopier {
     }
 
     private void append(
-            long attempt, long inTerm, List<ByteBuffer> batches, Consumer<ImportResponse> stored) {
+            long attempt, long inTerm, List<ByteBuffer> batches, @Nullable Lineage ofBatches, Consumer<ImportResponse> stored) {
         Reply<ImportResponse> reply =
                 Reply.of(
                         answer -> {
@@ -216,7 +218,7 @@ final class SimCopier {
                             step(new CopyInput.Stored(attempt, answer.getEnd(), lost));
                         },
                         failure -> step(new CopyInput.MirrorFailed(attempt, failure.getMessage())));
-        broker.inTurn(() -> door.append(inTerm, batches, true, reply));
+        broker.inTurn(() -> door.append(inTerm, batches, ofBatches, true, reply));
     }
 
     private void read(long attempt) {
@@ -262,12 +264,13 @@ final class SimCopier {
             broker.life()
                     .run(() -> {
                         pushed = batches;
+lineage = Lineage.decode(header.getLineage());
                         step(
                                 new CopyInput.Pushed(
                                         attempt,
                                         header.getOffset(),
                                         header.getNext(),
-                                        header.getCommittedEnd()));
+                                        header.getCommittedEnd(), 0, header.getNeverWritten()));
                     });
         }
 

@@ -1,5 +1,7 @@
 package io.hadron.simulation.mirror;
 
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.simulation.broker.Broker;
 import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.session.Reply;
 import io.hadron.history.History;
@@ -73,7 +75,7 @@ final class SimRestore {
             return;
         }
         this.<ImportResponse>insist(
-                (door, reply) -> door.append(0, next, false, reply),
+                (door, reply) -> door.append(0, next, part.lineage(), false, reply),
                 answer -> importFrom(answer.getEnd()));
     }
 
@@ -133,9 +135,19 @@ final class SimRestore {
                                         && task.step().offset() == offset);
     }
 
-    List<String> unfinished() {
+    /** Whether the first term after the promotion is committed. */
+private boolean isOrdinary() {
+if (part.lineage() == null) {
+return scene.end(partition) > part.end().end();
+}
+Broker leader = scene.cluster.leader(partition);
+ReplicaLog log = leader == null ? null : leader.replica(partition);
+return log != null && log.isServing() && !log.isMirrorTerm();
+}
+
+List<String> unfinished() {
         if (!promoted
-                || scene.end(partition) <= part.end().end()
+                || !isOrdinary()
                 || (handlers != null && !handlers.isDone())) {
             return List.of("the restore of " + point.name() + " has not ended");
         }

@@ -34,13 +34,9 @@ public final class CompactionSabotage {
         if (bug == PlantedBug.TOMBSTONE_TIME_IGNORED) {
             StreamSpec spec = partition.spec();
             partition.configure(
-                    new StreamSpec(
-                            spec.type(),
-                            spec.partitions(),
-                            spec.replicas(),
+                    spec.withRetention(
                             spec.retention()
-                                    .compacted(spec.retention().compactAfter(), Duration.ZERO),
-                            spec.maxRecordSize()));
+                                    .compacted(spec.retention().compactAfter(), Duration.ZERO)));
         } else if (bug == PlantedBug.THINNED_IS_GAP && consumers != null && consumers.isLeading()) {
             for (ObjectId group : consumers.machine().groups()) {
                 long head = Objects.requireNonNull(consumers.machine().report(group)).head();

@@ -24,7 +24,10 @@ public final class MirrorSabotage {
     }
 
     public static List<ByteBuffer> imported(PlantedBug bug, ByteBuffer batches) {
-        BatchView first = BatchView.of(batches, 0);
+        if (!batches.hasRemaining()) {
+return List.of();
+}
+BatchView first = BatchView.of(batches, 0);
         if (bug != PlantedBug.MIRROR_LOSES_SILENTLY
                 || first.baseOffset() == 0
                 || ControlBatch.typeOf(first) != ControlBatch.LOST) {

@@ -17,10 +17,11 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
      * spare.
      *
      * @param turnover number of times that a node joins or leaves for good
-     */
-    public record Size(int nodes, int replicas, int turnover) {
+ * @param dense whether the streams have dense offsets
+ */
+    public record Size(int nodes, int replicas, int turnover, boolean dense) {
         public Size(int nodes, int replicas) {
-            this(nodes, replicas, 0);
+            this(nodes, replicas, 0, false);
         }
     }
 
@@ -116,7 +117,7 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
         int stops = dice.chance(0.3) && !alone ? dice.between(1, 4) : 0;
         int turnover = dice.chance(0.2) && !alone ? dice.between(1, 5) : 0;
         return new Mixture(
-                        new Size(size.nodes, size.replicas, turnover),
+                        new Size(size.nodes, size.replicas, turnover, false),
                         deaths,
                         wire,
                         disks.withStops(stops),
@@ -154,7 +155,11 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
         return without(kinds);
     }
 
-    public Mixture withSkewOfAtMost(long skewMs) {
+    public Mixture withDenseOffsets() {
+return new Mixture(new Size(size.nodes, size.replicas, size.turnover, true), deaths, wire, disks, control);
+}
+
+public Mixture withSkewOfAtMost(long skewMs) {
         Control c = control;
         return new Mixture(
                 size,
@@ -251,7 +256,7 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
                                         c.skewMs);
                 case NEW_TERMS ->
                         c = new Control(c.outages, c.delayMs, 0, c.changes, c.oneWayCuts, c.skewMs);
-                case TURNOVER -> s = new Size(s.nodes, s.replicas);
+                case TURNOVER -> s = new Size(s.nodes, s.replicas, 0, s.dense);
                 case MEMBERSHIP ->
                         c =
                                 new Control(
