@@ -132,8 +132,10 @@ public enum Rule {
     G6_SNAPSHOT_IS_REPLAY,
     /** Each due time of a schedule has one event, or the next event counts it as skipped. */
     Y1_DUE_TIMES_ONCE,
-/** In a dense stream, each offset from 0 on is taken by a record or the marker of a transaction. */
-N1_NO_GAPS,
-/** After an answered deletion, neither that leader nor a later one serves a deleted record. */
-N2_DELETED_FOR_GOOD
+    /**
+     * In a dense stream, each offset from 0 on is taken by a record or the marker of a transaction.
+     */
+    N1_NO_GAPS,
+    /** After an answered deletion, neither that leader nor a later one serves a deleted record. */
+    N2_DELETED_FOR_GOOD
 }

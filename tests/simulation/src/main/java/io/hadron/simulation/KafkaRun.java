@@ -1,6 +1,5 @@
 package io.hadron.simulation;
 
-import io.hadron.simulation.broker.Retention;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionDesk;
 import io.hadron.core.partition.IntentTable;
@@ -8,6 +7,7 @@ import io.hadron.history.Rule;
 import io.hadron.history.Violation;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.broker.Retention;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.client.KafkaChecker;
 import io.hadron.simulation.client.SimFollower;

@@ -1,6 +1,5 @@
 package io.hadron.simulation;
 
-import io.hadron.simulation.broker.Retention;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.pipeline.PipelineTerm;
@@ -27,6 +26,7 @@ import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.broker.Retention;
 import io.hadron.simulation.broker.SimEvent;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.client.SimEventSource;

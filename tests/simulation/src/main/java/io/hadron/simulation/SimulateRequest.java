@@ -1,9 +1,9 @@
 package io.hadron.simulation;
 
-import java.util.Locale;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.FaultKind;
+import java.util.Locale;
 import picocli.CommandLine.Option;
 
 /** The options of {@code ./hadron simulate}. */
@@ -83,9 +83,10 @@ final class SimulateRequest {
                             + " takes no other mode: each seed draws its own features");
         }
         if (workflows && options.offsets() == OffsetKind.DENSE) {
-throw new IllegalArgumentException("--workflows runs at feature level 12, which has no dense streams; use --ledger");
-}
-if (schedules && (added || mirror || workflows)) {
+            throw new IllegalArgumentException(
+                    "--workflows runs at feature level 12, which has no dense streams; use --ledger");
+        }
+        if (schedules && (added || mirror || workflows)) {
             throw new IllegalArgumentException("--schedules takes no other mode");
         }
         if (ledger && (added || mirror || workflows || schedules)) {
@@ -160,11 +161,13 @@ if (schedules && (added || mirror || workflows)) {
     }
 
     @Option(names = "--offsets")
-void setOffsets(String value) {
-options = options.withOffsets(named("--offsets", value.toUpperCase(Locale.ROOT), OffsetKind.values()));
-}
+    void setOffsets(String value) {
+        options =
+                options.withOffsets(
+                        named("--offsets", value.toUpperCase(Locale.ROOT), OffsetKind.values()));
+    }
 
-@Option(names = "--bug")
+    @Option(names = "--bug")
     void setBug(String value) {
         options = options.withBug(named("--bug", value, PlantedBug.values()));
     }

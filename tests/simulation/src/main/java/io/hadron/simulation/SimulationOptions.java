@@ -1,7 +1,5 @@
 package io.hadron.simulation;
 
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.sabotage.PlantedBug;
@@ -9,8 +7,10 @@ import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.FaultKind;
 import io.hadron.simulation.world.Mixture;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of one run.
@@ -31,7 +31,8 @@ public record SimulationOptions(
         int nodes,
         int clients,
         Set<FaultKind> without,
-        Load load, @Nullable OffsetKind offsets) {
+        Load load,
+        @Nullable OffsetKind offsets) {
 
     public static final long DEFAULT_FAULTY_MS = 5_000;
 
@@ -47,18 +48,25 @@ public record SimulationOptions(
     }
 
     /** A run on spaced streams, for which the seeds that tests name were chosen. */
-public static SimulationOptions seed(long seed) {
+    public static SimulationOptions seed(long seed) {
         return new SimulationOptions(
-                seed, DEFAULT_FAULTY_MS, PlantedBug.NONE, 0, 0, Set.of(), Load.PLAIN, OffsetKind.SPACED);
-}
+                seed,
+                DEFAULT_FAULTY_MS,
+                PlantedBug.NONE,
+                0,
+                0,
+                Set.of(),
+                Load.PLAIN,
+                OffsetKind.SPACED);
+    }
 
-public SimulationOptions withOffsets(@Nullable OffsetKind kind) {
-return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, load, kind);
-}
+    public SimulationOptions withOffsets(@Nullable OffsetKind kind) {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, load, kind);
+    }
 
-private SimulationOptions with(Load other) {
-return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, other, offsets);
-}
+    private SimulationOptions with(Load other) {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, other, offsets);
+    }
 
     public SimulationOptions withSeed(long other) {
         return new SimulationOptions(other, faultyMs, bug, nodes, clients, without, load, offsets);
@@ -66,7 +74,14 @@ return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, other
 
     public SimulationOptions withBug(PlantedBug planted) {
         return new SimulationOptions(
-                seed, faultyMs, planted, nodes, clients, without, load.atLeast(loadFor(planted)), offsets);
+                seed,
+                faultyMs,
+                planted,
+                nodes,
+                clients,
+                without,
+                load.atLeast(loadFor(planted)),
+                offsets);
     }
 
     private static Load loadFor(PlantedBug bug) {
@@ -154,20 +169,22 @@ return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, other
     }
 
     /** Draws the faults of the run, and its kind of offsets. */
-Mixture mixture(Dice dice) {
-Mixture faults = faults(dice);
-return isDense() ? faults.withDenseOffsets() : faults;
-}
+    Mixture mixture(Dice dice) {
+        Mixture faults = faults(dice);
+        return isDense() ? faults.withDenseOffsets() : faults;
+    }
 
-/** Uses dice of its own, so that a seed has the same faults with both kinds. */
-private boolean isDense() {
-if (load == Load.WORKFLOWS || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_12) {
-return false; // feature level 12 has no dense streams
-}
-return bug.needsDenseOffsets() || offsets == OffsetKind.DENSE || (offsets == null && bug == PlantedBug.NONE && new Dice(~seed).chance(0.5));
-}
+    /** Uses dice of its own, so that a seed has the same faults with both kinds. */
+    private boolean isDense() {
+        if (load == Load.WORKFLOWS || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_12) {
+            return false; // feature level 12 has no dense streams
+        }
+        return bug.needsDenseOffsets()
+                || offsets == OffsetKind.DENSE
+                || (offsets == null && bug == PlantedBug.NONE && new Dice(~seed).chance(0.5));
+    }
 
-private Mixture faults(Dice dice) {
+    private Mixture faults(Dice dice) {
         if (load == Load.HEAL) {
             // No operator removes nodes here.
             return Mixture.draw(
@@ -231,7 +248,7 @@ private Mixture faults(Dice dice) {
                     case MIRROR -> " --mirror";
                 }
                 + (offsets == null ? "" : " --offsets " + offsets.name().toLowerCase(Locale.ROOT))
-+ (nodes == 0 ? "" : " --nodes " + nodes)
+                + (nodes == 0 ? "" : " --nodes " + nodes)
                 + (clients == 0 ? "" : " --clients " + clients)
                 + (without.isEmpty() ? "" : " --without " + names());
     }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The tests that every mode of the simulator has. {@code -Dhadron.simulation.seeds=N} and {@code
  * -Dhadron.simulation.from=S} choose another range of seeds. The pinned seeds alone must reach all
- * goals, so the check of the coverage does not depend on that range. They play on spaced
- * streams, while each seed of the range draws its kind of offsets.
+ * goals, so the check of the coverage does not depend on that range. They play on spaced streams,
+ * while each seed of the range draws its kind of offsets.
  */
 abstract class SimulatedMode {
     private static final String SEARCH = "hadron.simulation.search";

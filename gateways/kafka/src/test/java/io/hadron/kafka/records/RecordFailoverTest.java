@@ -39,16 +39,26 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class RecordFailoverTest {
     private final TestCluster cluster = TestCluster.three();
-    private final String name = cluster.newTopic(1);
+    private final String name = TestCluster.unique("failover");
     private final TopicPartition partition = new TopicPartition(name, 0);
 
-    private int leader() {
+    String offsets() {
+        return "spaced";
+    }
+
+    @BeforeEach
+    void create() {
+        cluster.apply("Stream", name, "replicas: 3, offsets: " + offsets());
+    }
+
+    int leader() {
         AtomicInteger tries = new AtomicInteger();
         until(() -> {
             try (RawTopic topic = at(tries.incrementAndGet() % 3 + 1)) {
@@ -115,7 +125,7 @@ class RecordFailoverTest {
     }
 
     /** Appends a batch, deletes the log up to its first record, and returns the new start. */
-    private long appendAndDeleteFirst(String... values) {
+    long appendAndDeleteFirst(String... values) {
         var appended = askLeader(topic -> topic.produce(batchOf(values)), it -> it.errorCode());
         long start = appended.baseOffset() + 1;
         var deleted = askLeader(topic -> topic.deleteBefore(start), it -> it.errorCode());
@@ -123,7 +133,7 @@ class RecordFailoverTest {
         return start;
     }
 
-    private long offsetAt(long timestamp) {
+    long offsetAt(long timestamp) {
         return askLeader(topic -> topic.list(timestamp), it -> it.errorCode()).offset();
     }
 

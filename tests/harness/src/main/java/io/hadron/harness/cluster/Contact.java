@@ -33,6 +33,11 @@ public record Contact(
                         : TlsOptions.defaults().withAuthorities(Path.of(authority)));
     }
 
+    /** Returns the further fields of a stream's spec. Topics of Kafka's clients are dense. */
+    public String streamFields() {
+        return speaksKafka() ? ", offsets: dense" : "";
+    }
+
     public boolean speaksKafka() {
         return !kafka.isEmpty();
     }

@@ -81,7 +81,7 @@ public final class Stage implements AutoCloseable {
     }
 
     Stage begin() throws InterruptedException {
-        apply(spec.ddl());
+        apply(spec.ddl(cluster.contact()));
         workload.start();
         awaitTraffic(200);
         footprints.begin();

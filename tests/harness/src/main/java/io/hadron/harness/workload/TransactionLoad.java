@@ -60,11 +60,14 @@ public final class TransactionLoad implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(50);
     private static final List<String> WATCHERS = List.of("passing", "waiting");
+
+    /** The tokens stay spaced, so that Kafka's transactions span both kinds of offsets. */
+    @SuppressWarnings("InlineFormatString")
     private static final String DDL =
             """
             {kind: Stream, metadata: {name: tokens}, spec: {partitions: 3}}
             ---
-            {kind: Stream, metadata: {name: ledger}, spec: {partitions: 3}}
+            {kind: Stream, metadata: {name: ledger}, spec: {partitions: 3%s}}
             ---
             {kind: Group, metadata: {name: movers}, spec: {stream: tokens, backoff: {from: 10ms, to: 50ms}}}
             ---
@@ -95,7 +98,8 @@ public final class TransactionLoad implements AutoCloseable {
     /** Starts the clients. */
     public TransactionLoad(Contact contact, int count, long seed) {
         admin = connect(contact);
-        admin.admin().apply(ChangeSet.of("transactions.yaml", DDL));
+        admin.admin()
+                .apply(ChangeSet.of("transactions.yaml", DDL.formatted(contact.streamFields())));
         admin.inTransaction(tx ->
                 IntStream.range(0, count * TOKENS_PER_CLIENT)
                         .forEach(i ->

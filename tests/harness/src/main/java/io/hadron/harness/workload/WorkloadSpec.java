@@ -1,6 +1,7 @@
 package io.hadron.harness.workload;
 
 import io.hadron.client.Acks;
+import io.hadron.harness.cluster.Contact;
 import java.time.Duration;
 
 /**
@@ -95,14 +96,14 @@ public record WorkloadSpec(
     }
 
     /** Returns the DDL documents for the streams and the group. */
-    public String ddl() {
+    public String ddl(Contact contact) {
         String stream =
                 """
                 kind: Stream
                 metadata: {name: %s}
-                spec: {partitions: %d}
+                spec: {partitions: %d%s}
                 """
-                        .formatted(STREAM, partitions);
+                        .formatted(STREAM, partitions, contact.streamFields());
         String group =
                 """
                 ---

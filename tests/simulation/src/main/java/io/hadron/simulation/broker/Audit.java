@@ -65,7 +65,7 @@ public final class Audit {
 
     private final SimController controller;
     private final Directory directory;
-private final DenseChecker dense;
+    private final DenseChecker dense;
     private final Set<ServedTerm> served = new HashSet<>();
     private final Map<Long, Committed> committed = new HashMap<>();
     private final Set<NodeId> amnesiacs = new HashSet<>();
@@ -77,7 +77,7 @@ private final DenseChecker dense;
     public Audit(SimController controller, Directory directory) {
         this.controller = controller;
         this.directory = directory;
-this.dense = new DenseChecker(controller, this::problem);
+        this.dense = new DenseChecker(controller, this::problem);
         CompactedSetup compacted = controller.compacted();
         if (compacted != null) {
             watch(compacted.partition(), published::committed);
@@ -226,8 +226,8 @@ this.dense = new DenseChecker(controller, this::problem);
                 break;
             }
             known.entries.put(entry.base, entry);
-ByteBuffer batch = Objects.requireNonNull(disk.batch(log.group(), at));
-dense.committed(group, batch);
+            ByteBuffer batch = Objects.requireNonNull(disk.batch(log.group(), at));
+            dense.committed(group, batch);
             Consumer<ByteBuffer> watcher = watchers.get(log.group());
             if (watcher != null) {
                 known.watched.add(batch.duplicate());
@@ -249,7 +249,7 @@ dense.committed(group, batch);
         known.entries.tailMap(end).clear();
         known.end = end;
         watchers.remove(group);
-dense.lost(group, end);
+        dense.lost(group, end);
     }
 
     /** Passes the batches below an offset to the watchers that have come since {@link #lost}. */
@@ -271,10 +271,10 @@ dense.lost(group, end);
     }
 
     DenseChecker dense() {
-return dense;
-}
+        return dense;
+    }
 
-public PublishedLog published() {
+    public PublishedLog published() {
         return published;
     }
 

@@ -1,12 +1,12 @@
 package io.hadron.simulation.broker;
 
-import io.hadron.core.replication.TermKind;
 import io.hadron.control.log.LogListener;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.StopReason;
+import io.hadron.core.replication.TermKind;
 import io.hadron.history.History;
 import io.hadron.history.Observation;
 import io.hadron.simulation.world.CrashPoint;

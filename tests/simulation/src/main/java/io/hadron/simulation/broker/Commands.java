@@ -1,11 +1,11 @@
 package io.hadron.simulation.broker;
 
-import io.hadron.core.cluster.RaiseStarts;
 import io.hadron.control.node.CommandSender;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.ReportEstablished;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.RaiseStarts;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.controller.ControllerPort;
@@ -44,11 +44,13 @@ record Commands(NodeId node, Life life, ControllerPort port, Audit audit, Plante
                                                     accepted, List.of()))));
         }
         if (bug == PlantedBug.DENSE_START_NOT_COMMITTED && command instanceof RaiseStarts raise) {
-var accepted = raise.starts().stream().map(RaiseStarts.Start::group).toList();
-result.complete(new SubmitResult.Done(new MetadataOutcome.EstablishedReported(accepted, List.of())));
-return result;
-}
-port.submit(
+            var accepted = raise.starts().stream().map(RaiseStarts.Start::group).toList();
+            result.complete(
+                    new SubmitResult.Done(
+                            new MetadataOutcome.EstablishedReported(accepted, List.of())));
+            return result;
+        }
+        port.submit(
                 node,
                 () -> port.controller().apply(command),
                 outcome -> life.run(() -> result.complete(new SubmitResult.Done(outcome))));

@@ -1,7 +1,5 @@
 package io.hadron.simulation.broker;
 
-import org.jspecify.annotations.Nullable;
-import io.hadron.proto.batch.Lineage;
 import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.consumer.ProgressReader;
 import io.hadron.control.consumer.StateCalls;
@@ -13,6 +11,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionDesk;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ImportRequest;
 import io.hadron.proto.wire.ImportResponse;
@@ -28,6 +27,7 @@ import io.hadron.simulation.world.CrashPoint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of links, backups and restores to one partition. Must be called in a turn of the
@@ -49,14 +49,19 @@ public record CopyDoor(Broker broker, long group) {
      * Imports batches. Without batches, only asks for the mirror's end.
      *
      * @param term 0 = any
- * @param lineage null unless the batches are those of a dense stream
- */
+     * @param lineage null unless the batches are those of a dense stream
+     */
     public void append(
-            long term, List<ByteBuffer> batches, @Nullable Lineage lineage, boolean byLink, Reply<ImportResponse> reply) {
+            long term,
+            List<ByteBuffer> batches,
+            @Nullable Lineage lineage,
+            boolean byLink,
+            Reply<ImportResponse> reply) {
         ImportRequest request =
                 ImportRequest.newBuilder()
                         .setGroup(group)
-                        .setTerm(term).setLineage(Lineage.encode(lineage))
+                        .setTerm(term)
+                        .setLineage(Lineage.encode(lineage))
                         .setTimeoutMs(TIMEOUT_MS)
                         .build();
         atPartition(

@@ -44,9 +44,18 @@ final class DenseChecker {
         }
         long id = group.id().value();
         BatchView batch = BatchView.of(bytes, 0);
-        boolean mayHaveGaps = excused.contains(id) || spec.isMirror() || stream.copy().promotedFrom() != null;
+        boolean mayHaveGaps =
+                excused.contains(id) || spec.isMirror() || stream.copy().promotedFrom() != null;
         if (batch.baseOffset() != ends.getOrDefault(id, 0L) || !isAllowed(batch, mayHaveGaps)) {
-            broken(Rule.N1_NO_GAPS, "%s has a batch of type %d with %d records at the offsets %d to %d".formatted(stream.name(), ControlBatch.typeOf(batch), batch.recordCount(), batch.baseOffset(), batch.lastOffset()));
+            broken(
+                    Rule.N1_NO_GAPS,
+                    "%s has a batch of type %d with %d records at the offsets %d to %d"
+                            .formatted(
+                                    stream.name(),
+                                    ControlBatch.typeOf(batch),
+                                    batch.recordCount(),
+                                    batch.baseOffset(),
+                                    batch.lastOffset()));
         }
         ends.put(id, batch.nextOffset());
     }
@@ -71,13 +80,20 @@ final class DenseChecker {
         deletions.merge(term, before, Math::max);
     }
 
-    /** A leader has served an offset, or named it as its first. A deposed one may be out of date. */
+    /**
+     * A leader has served an offset, or named it as its first. A deposed one may be out of date.
+     */
     void served(long term, long offset) {
-        deletions.headMap(term, true).forEach((since, before) -> {
-            if (offset < before) {
-                broken(Rule.N2_DELETED_FOR_GOOD, "term %d serves offset %d, but term %d has deleted all below %d".formatted(term, offset, since, before));
-            }
-        });
+        deletions
+                .headMap(term, true)
+                .forEach((since, before) -> {
+                    if (offset < before) {
+                        broken(
+                                Rule.N2_DELETED_FOR_GOOD,
+                                "term %d serves offset %d, but term %d has deleted all below %d"
+                                        .formatted(term, offset, since, before));
+                    }
+                });
     }
 
     private void broken(Rule rule, String text) {

@@ -11,15 +11,15 @@ public final class Retention {
     private boolean stopped;
 
     /** Deletes as a client's trim does: exactly in a dense stream, and otherwise by batches. */
-public static void delete(StreamController partition, long before) {
-if (partition.spec().isDense()) {
-partition.start().follow(before);
-} else {
-partition.trim(before, _ -> {});
-}
-}
+    public static void delete(StreamController partition, long before) {
+        if (partition.spec().isDense()) {
+            partition.start().follow(before);
+        } else {
+            partition.trim(before, _ -> {});
+        }
+    }
 
-void allowed(long group, long lowMark) {
+    void allowed(long group, long lowMark) {
         allowed.merge(group, lowMark, Math::max);
     }
 

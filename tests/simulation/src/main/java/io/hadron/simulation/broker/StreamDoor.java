@@ -252,8 +252,14 @@ public final class StreamDoor {
 
         @Override
         public void answer(FetchResponse response, List<Payload> batches) {
-            broker.audit().dense().served(response.getTerm(), batches.isEmpty() ? response.getLowMark() : Math.min(from, response.getLowMark()));
-reply.accept(page(SimBuffers.copies(batches), from, response.getLowMark()));
+            broker.audit()
+                    .dense()
+                    .served(
+                            response.getTerm(),
+                            batches.isEmpty()
+                                    ? response.getLowMark()
+                                    : Math.min(from, response.getLowMark()));
+            reply.accept(page(SimBuffers.copies(batches), from, response.getLowMark()));
         }
 
         @Override

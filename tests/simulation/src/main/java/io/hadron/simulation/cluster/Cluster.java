@@ -77,7 +77,8 @@ public final class Cluster implements Directory {
                         load == Load.OUT_TABLE && dice.chance(0.5)
                                 ? Dedupe.IdKind.INTEGER
                                 : Dedupe.IdKind.TEXT,
-                        RunPlan.draw(load, dice), size.dense());
+                        RunPlan.draw(load, dice),
+                        size.dense());
         this.port = new ControllerPort(controller, scheduler, links, dice.split());
         this.audit = new Audit(controller, this);
         var wires = new Broker.Wires(new Network(scheduler, faults), links, port);

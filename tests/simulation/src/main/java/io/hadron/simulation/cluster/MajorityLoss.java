@@ -1,11 +1,11 @@
 package io.hadron.simulation.cluster;
 
-import io.hadron.core.replication.TermIndex;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.replication.TermIndex;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.sabotage.StoredKey;
 import io.hadron.simulation.world.Crash;
@@ -88,7 +88,9 @@ public record MajorityLoss(RunScene scene, long partition, long consumers) {
         DiskView disk = scene.cluster.written(log.node());
         byte[] stored = disk.state(group, StoredKey.SNAPSHOT_END.bytes());
         TermIndex.Start start = log.terms().starts().getLast();
-long least = Math.max(start.offset() + (start.marked() ? 0 : 1),
+        long least =
+                Math.max(
+                        start.offset() + (start.marked() ? 0 : 1),
                         stored == null ? 0 : ByteBuffer.wrap(stored).getLong());
         long end = least + scene.dice.between(0, (int) (log.committedEnd() - least));
         ByteBuffer last = end == 0 ? null : disk.batch(group, end - 1);

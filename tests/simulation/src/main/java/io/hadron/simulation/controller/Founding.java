@@ -1,6 +1,5 @@
 package io.hadron.simulation.controller;
 
-import io.hadron.core.model.OffsetKind;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.ChangeSet;
@@ -23,6 +22,7 @@ import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.QualifiedName;
@@ -68,10 +68,10 @@ final class Founding {
                     1_000);
 
     private final @Nullable OffsetKind offsets;
-private MetadataState state = MetadataState.genesis();
+    private MetadataState state = MetadataState.genesis();
 
     Founding(int nodes, int level, @Nullable OffsetKind offsets) {
-this.offsets = offsets;
+        this.offsets = offsets;
         apply(new MetadataCommand.RaiseLevel(null, level, 0));
         for (int number = 1; number <= nodes; number++) {
             var node = new NodeId(number);
@@ -178,7 +178,8 @@ this.offsets = offsets;
                         OpenTransactions.SKIP);
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredObject(name("table"), Labels.NONE, wish.withOffsets(offsets), Origin.NONE),
+                        new DesiredObject(
+                                name("table"), Labels.NONE, wish.withOffsets(offsets), Origin.NONE),
                         new DesiredObject(name("keyed"), Labels.NONE, spec, Origin.NONE));
         apply(
                 MetadataCommand.ApplyChangeSet.of(
@@ -217,7 +218,11 @@ this.offsets = offsets;
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
         List<DesiredObject> wishes =
                 List.of(
-                        new DesiredObject(name("prices"), Labels.NONE, wish.withOffsets(offsets), Origin.NONE),
+                        new DesiredObject(
+                                name("prices"),
+                                Labels.NONE,
+                                wish.withOffsets(offsets),
+                                Origin.NONE),
                         endless("pool", "prices", OpenTransactions.SKIP),
                         endless("single", "prices", OpenTransactions.SKIP, Ordering.NONE, 1),
                         endless("lanes", "prices", OpenTransactions.SKIP, Ordering.KEY, 20));

@@ -1,6 +1,5 @@
 package io.hadron.simulation.controller;
 
-import io.hadron.core.model.OffsetKind;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
@@ -12,6 +11,7 @@ import io.hadron.core.model.Labels;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NamespaceSpec;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
@@ -116,7 +116,11 @@ public record MirrorObjects(MirrorPlan plan, int replicas, @Nullable OffsetKind 
                         replicas,
                         compacted ? CompactedSetup.RETENTION : Retention.UNLIMITED,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE);
-        return new DesiredObject(name, Labels.NONE, wish.withOffsets(offsets).withMirror(origin), Origin.NONE)
+        return new DesiredObject(
+                        name,
+                        Labels.NONE,
+                        wish.withOffsets(offsets).withMirror(origin),
+                        Origin.NONE)
                 .omitting(new OmittedCounts(origin instanceof MirrorSpec.Linked, false));
     }
 

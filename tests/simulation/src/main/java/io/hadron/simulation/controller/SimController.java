@@ -1,6 +1,5 @@
 package io.hadron.simulation.controller;
 
-import io.hadron.core.model.OffsetKind;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.GroupTerm;
 import io.hadron.core.cluster.MetadataCommand.LearnerChange;
@@ -21,6 +20,7 @@ import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
+import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.simulation.controller.ControllerView.NodeSession;
@@ -51,8 +51,8 @@ public final class SimController {
     private record Decision(MetadataState state, List<MetadataEvent> events) {}
 
     private final Load load;
-private final @Nullable OffsetKind offsets;
-private final GroupIds ids;
+    private final @Nullable OffsetKind offsets;
+    private final GroupIds ids;
     private final Duration dormantAfter;
     private final @Nullable TransactionSetup transactions;
     private final @Nullable TableSetup table;
@@ -70,15 +70,20 @@ private final GroupIds ids;
 
     /** Creates the initial nodes and groups; see {@link Founding}. */
     public SimController(
-            int nodes, int replicas, Load load, Dedupe.IdKind idKind, @Nullable RunPlan plan, boolean dense) {
+            int nodes,
+            int replicas,
+            Load load,
+            Dedupe.IdKind idKind,
+            @Nullable RunPlan plan,
+            boolean dense) {
         // The model of workflows has the rules of their first level. The shop raises the level.
         int level =
                 plan instanceof WorkflowPlan && load != Load.DISASTERS && !dense
                         ? FeatureLevel.WORKFLOWS
                         : FeatureLevel.NEWEST;
         this.load = load;
-this.offsets = dense ? OffsetKind.DENSE : null;
-var founding = new Founding(nodes, level, offsets);
+        this.offsets = dense ? OffsetKind.DENSE : null;
+        var founding = new Founding(nodes, level, offsets);
         this.plan = plan;
         this.dormantAfter = Duration.ofMillis(load == Load.DORMANT ? 250 : 0);
         switch (plan) {
@@ -100,15 +105,15 @@ var founding = new Founding(nodes, level, offsets);
     }
 
     public Load load() {
-return load;
-}
+        return load;
+    }
 
-/** The kind of offsets in the documents of all streams; null = spaced. */
-public @Nullable OffsetKind offsets() {
-return offsets;
-}
+    /** The kind of offsets in the documents of all streams; null = spaced. */
+    public @Nullable OffsetKind offsets() {
+        return offsets;
+    }
 
-/** Applies a command directly, without the network. */
+    /** Applies a command directly, without the network. */
     public MetadataOutcome apply(MetadataCommand command) {
         Transition transition = MetadataMachine.apply(state, state.version() + 1, command);
         state = transition.state();

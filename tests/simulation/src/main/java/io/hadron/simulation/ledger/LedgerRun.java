@@ -1,6 +1,5 @@
 package io.hadron.simulation.ledger;
 
-import io.hadron.simulation.controller.Load;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.ChangeSet;
@@ -21,6 +20,7 @@ import io.hadron.history.ledger.Promise;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.RunPart;
 import io.hadron.simulation.cluster.RunScene;
+import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.controller.WorkflowPlan;
 import io.hadron.simulation.sabotage.LedgerSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;

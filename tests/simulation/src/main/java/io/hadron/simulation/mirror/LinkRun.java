@@ -89,6 +89,7 @@ final class LinkRun {
         scene.promote(MirrorObjects.MIRROR, behind);
         scene.reached(behind ? Situation.PROMOTED_BEHIND : Situation.PROMOTED_CAUGHT_UP);
         promoted = true;
+        checker.promoted();
         scene.repeat(150, () -> writer.receipts() < OWN_WRITES, writer::write);
         if (followers != null) {
             followers.takeOver(around);

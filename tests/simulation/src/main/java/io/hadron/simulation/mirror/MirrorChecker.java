@@ -40,6 +40,9 @@ final class MirrorChecker {
     /** The source had deleted the offsets below this one before the copy began. */
     private long beginning;
 
+    /** The first term after the promotion. */
+    private long ownTerm = Long.MAX_VALUE;
+
     private boolean ordinary;
     private boolean stopped;
 
@@ -61,7 +64,9 @@ final class MirrorChecker {
 
     private void committed(ByteBuffer bytes) {
         BatchView batch = BatchView.of(bytes, 0);
-        ordinary |= ControlBatch.typeOf(batch) == ControlBatch.TERM_START;
+        ordinary |=
+                ControlBatch.typeOf(batch) == ControlBatch.TERM_START
+                        || batch.leaderEpoch() >= ownTerm;
         if (!ordinary) {
             copied = copied.after(batch);
             beginning = batch.baseOffset() == 0 ? copied.lostEnd() : beginning;
@@ -82,6 +87,10 @@ final class MirrorChecker {
                 }
             }
         }
+    }
+
+    void promoted() {
+        ownTerm = scene.controller().group(mirror).term();
     }
 
     /** Takes the answer to an import. */

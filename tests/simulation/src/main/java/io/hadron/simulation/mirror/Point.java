@@ -1,8 +1,8 @@
 package io.hadron.simulation.mirror;
 
-import io.hadron.proto.batch.Lineage;
 import io.hadron.control.consumer.ProgressWire;
 import io.hadron.core.backup.PartitionEnd;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.broker.SimRecords.Fetched;
@@ -27,7 +27,8 @@ record Point(int number, SortedMap<Long, Part> parts, @Nullable ProgressEntry pr
      * @param batches from offset 0 to the end, as a restore imports them
      * @param owed the offsets of the records that were committed before the cut began
      */
-    record Part(PartitionEnd end, List<ByteBuffer> batches, @Nullable Lineage lineage, Set<Long> owed) {
+    record Part(
+            PartitionEnd end, List<ByteBuffer> batches, @Nullable Lineage lineage, Set<Long> owed) {
         boolean covers(long offset) {
             return offset < end.end() && !end.open().contains(offset);
         }

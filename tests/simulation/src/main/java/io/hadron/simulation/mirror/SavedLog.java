@@ -1,7 +1,5 @@
 package io.hadron.simulation.mirror;
 
-import org.jspecify.annotations.Nullable;
-import io.hadron.proto.batch.Lineage;
 import com.google.protobuf.ByteString;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.history.Rule;
@@ -9,6 +7,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.CopiedBatches;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.wire.CopyOpenRequest;
 import io.hadron.proto.wire.CopyPush;
 import io.hadron.proto.wire.Failure;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** One partition in a chain of points. As in the files, a batch replaces all from its offset on. */
 public final class SavedLog {
@@ -59,7 +59,11 @@ public final class SavedLog {
                 scene.bug == PlantedBug.BACKUP_FORGETS_INTENTS ? end.end() : end.settledEnd();
         proof =
                 CopiedBatches.save(
-                        pushed, proof, settled, end.end(), end.open()::contains, this::add).tracing(Lineage.decode(header.getLineage()), header.getOffset(), Math.min(end.end(), header.getNext()));
+                                pushed, proof, settled, end.end(), end.open()::contains, this::add)
+                        .tracing(
+                                Lineage.decode(header.getLineage()),
+                                header.getOffset(),
+                                Math.min(end.end(), header.getNext()));
     }
 
     private void add(ByteBuffer batch) {
@@ -86,11 +90,13 @@ public final class SavedLog {
     }
 
     /** Returns the lineage of the last point, or null for a spaced stream. */
-public @Nullable Lineage lineage() {
-return scene.controller().offsets() == null ? null : proof.keptFrom(first).lineage(0, Long.MAX_VALUE);
-}
+    public @Nullable Lineage lineage() {
+        return scene.controller().offsets() == null
+                ? null
+                : proof.keptFrom(first).lineage(0, Long.MAX_VALUE);
+    }
 
-private final class Reading implements CopyLink.Listener {
+    private final class Reading implements CopyLink.Listener {
         private final PartitionEnd end;
         private final Consumer<Boolean> then;
         private final CopyLink link;

@@ -1,6 +1,5 @@
 package io.hadron.simulation.mirror;
 
-import io.hadron.simulation.broker.Retention;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
@@ -14,6 +13,7 @@ import io.hadron.history.Rule;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.broker.Retention;
 import io.hadron.simulation.broker.SimRecords.Fetched;
 import io.hadron.simulation.broker.SimUpdate;
 import io.hadron.simulation.client.SimWorker;
@@ -60,7 +60,10 @@ public final class Scene extends RunScene {
     boolean create(Function<MirrorObjects, MetadataCommand> command) {
         int replicas = stream(MirrorObjects.SOURCE).spec().replicas();
         if (apply(command.apply(new MirrorObjects(plan, replicas, controller().offsets())))
-                || (!isFaulty() && apply(command.apply(new MirrorObjects(plan, 1, controller().offsets()))))) {
+                || (!isFaulty()
+                        && apply(
+                                command.apply(
+                                        new MirrorObjects(plan, 1, controller().offsets()))))) {
             return true;
         }
         if (!isFaulty()) {

@@ -1,6 +1,5 @@
 package io.hadron.simulation.mirror;
 
-import io.hadron.proto.batch.Lineage;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MirrorCommand;
@@ -16,6 +15,7 @@ import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
+import io.hadron.proto.batch.Lineage;
 import io.hadron.proto.wire.CopyOpenRequest;
 import io.hadron.proto.wire.CopyPush;
 import io.hadron.proto.wire.Failure;
@@ -53,7 +53,7 @@ final class SimCopier {
     private ImportResponse located = ImportResponse.getDefaultInstance();
     private ByteBuffer pushed = ByteBuffer.allocate(0);
     private @Nullable Lineage lineage;
-private @Nullable CopyLink link;
+    private @Nullable CopyLink link;
     private MirrorState.@Nullable Stop stop;
     private long source;
     private long nextReportMs;
@@ -124,11 +124,12 @@ private @Nullable CopyLink link;
             var pin = new MirrorState.Pin(Route.CLUSTER, route.sight().streamId());
             notes.add(
                     new MirrorCommand.Pinned(
-                            stream.id(),
-                            known.epoch(),
-                            pin,
-                            1,
-                            StreamSpec.DEFAULT_MAX_RECORD_SIZE).withDense(stream.spec().isDense()));
+                                    stream.id(),
+                                    known.epoch(),
+                                    pin,
+                                    1,
+                                    StreamSpec.DEFAULT_MAX_RECORD_SIZE)
+                            .withDense(stream.spec().isDense()));
         }
         long lost = status().lostOffsets();
         if (lost > known.part(0).lostOffsets()) {
@@ -189,7 +190,8 @@ private @Nullable CopyLink link;
                     append(
                             attempt,
                             located.getTerm(),
-                            MirrorSabotage.imported(scene.bug, pushed), lineage,
+                            MirrorSabotage.imported(scene.bug, pushed),
+                            lineage,
                             _ -> from.grant(bytes));
                 }
                 case CopyEffect.Close() -> disconnect();
@@ -204,7 +206,11 @@ private @Nullable CopyLink link;
     }
 
     private void append(
-            long attempt, long inTerm, List<ByteBuffer> batches, @Nullable Lineage ofBatches, Consumer<ImportResponse> stored) {
+            long attempt,
+            long inTerm,
+            List<ByteBuffer> batches,
+            @Nullable Lineage ofBatches,
+            Consumer<ImportResponse> stored) {
         Reply<ImportResponse> reply =
                 Reply.of(
                         answer -> {
@@ -264,13 +270,15 @@ private @Nullable CopyLink link;
             broker.life()
                     .run(() -> {
                         pushed = batches;
-lineage = Lineage.decode(header.getLineage());
+                        lineage = Lineage.decode(header.getLineage());
                         step(
                                 new CopyInput.Pushed(
                                         attempt,
                                         header.getOffset(),
                                         header.getNext(),
-                                        header.getCommittedEnd(), 0, header.getNeverWritten()));
+                                        header.getCommittedEnd(),
+                                        0,
+                                        header.getNeverWritten()));
                     });
         }
 

@@ -197,7 +197,11 @@ final class SimCut {
                     log.save(end, Objects.requireNonNull(lastEnds.get(partition)).lowMark());
             parts.put(
                     partition,
-                    new Point.Part(end, batches, log.lineage(), Objects.requireNonNull(owed.get(partition))));
+                    new Point.Part(
+                            end,
+                            batches,
+                            log.lineage(),
+                            Objects.requireNonNull(owed.get(partition))));
         });
         return new Point(number, parts, progress);
     }

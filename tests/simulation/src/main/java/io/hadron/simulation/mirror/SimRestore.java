@@ -1,8 +1,7 @@
 package io.hadron.simulation.mirror;
 
-import io.hadron.control.log.ReplicaLog;
-import io.hadron.simulation.broker.Broker;
 import io.hadron.control.consumer.ProgressInstaller;
+import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Reply;
 import io.hadron.history.History;
 import io.hadron.history.Observation;
@@ -12,6 +11,7 @@ import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.ImportResponse;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressInstalled;
+import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.CopyDoor;
 import io.hadron.simulation.broker.SimRecords.Fetched;
 import io.hadron.simulation.client.Surroundings;
@@ -136,19 +136,17 @@ final class SimRestore {
     }
 
     /** Whether the first term after the promotion is committed. */
-private boolean isOrdinary() {
-if (part.lineage() == null) {
-return scene.end(partition) > part.end().end();
-}
-Broker leader = scene.cluster.leader(partition);
-ReplicaLog log = leader == null ? null : leader.replica(partition);
-return log != null && log.isServing() && !log.isMirrorTerm();
-}
+    private boolean isOrdinary() {
+        if (part.lineage() == null) {
+            return scene.end(partition) > part.end().end();
+        }
+        Broker leader = scene.cluster.leader(partition);
+        ReplicaLog log = leader == null ? null : leader.replica(partition);
+        return log != null && log.isServing() && !log.isMirrorTerm();
+    }
 
-List<String> unfinished() {
-        if (!promoted
-                || !isOrdinary()
-                || (handlers != null && !handlers.isDone())) {
+    List<String> unfinished() {
+        if (!promoted || !isOrdinary() || (handlers != null && !handlers.isDone())) {
             return List.of("the restore of " + point.name() + " has not ended");
         }
         if (!scene.plan.has(Feature.PIPELINE)) {

@@ -25,9 +25,9 @@ public final class MirrorSabotage {
 
     public static List<ByteBuffer> imported(PlantedBug bug, ByteBuffer batches) {
         if (!batches.hasRemaining()) {
-return List.of();
-}
-BatchView first = BatchView.of(batches, 0);
+            return List.of();
+        }
+        BatchView first = BatchView.of(batches, 0);
         if (bug != PlantedBug.MIRROR_LOSES_SILENTLY
                 || first.baseOffset() == 0
                 || ControlBatch.typeOf(first) != ControlBatch.LOST) {

@@ -7,10 +7,10 @@ package io.hadron.simulation.sabotage;
  */
 public enum PlantedBug {
     NONE(""),
-/** A deletion in a dense stream writes a batch. */
-DENSE_DELETION_TAKES_OFFSET("N1"),
-/** The start of a dense partition is confirmed, but never reaches the controller. */
-DENSE_START_NOT_COMMITTED("N2"),
+    /** A deletion in a dense stream writes a batch. */
+    DENSE_DELETION_TAKES_OFFSET("N1"),
+    /** The start of a dense partition is confirmed, but never reaches the controller. */
+    DENSE_START_NOT_COMMITTED("N2"),
     /** A write is reported as durable before it is synced. */
     REPORT_BEFORE_SYNC("P9"),
     /** A failed sync is ignored. */
@@ -310,10 +310,10 @@ DENSE_START_NOT_COMMITTED("N2"),
     }
 
     public boolean needsDenseOffsets() {
-return name().startsWith("DENSE_");
-}
+        return name().startsWith("DENSE_");
+    }
 
-public boolean needsDormancy() {
+    public boolean needsDormancy() {
         return name().startsWith("DORMANT_");
     }
 

@@ -17,8 +17,8 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
      * spare.
      *
      * @param turnover number of times that a node joins or leaves for good
- * @param dense whether the streams have dense offsets
- */
+     * @param dense whether the streams have dense offsets
+     */
     public record Size(int nodes, int replicas, int turnover, boolean dense) {
         public Size(int nodes, int replicas) {
             this(nodes, replicas, 0, false);
@@ -156,10 +156,15 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
     }
 
     public Mixture withDenseOffsets() {
-return new Mixture(new Size(size.nodes, size.replicas, size.turnover, true), deaths, wire, disks, control);
-}
+        return new Mixture(
+                new Size(size.nodes, size.replicas, size.turnover, true),
+                deaths,
+                wire,
+                disks,
+                control);
+    }
 
-public Mixture withSkewOfAtMost(long skewMs) {
+    public Mixture withSkewOfAtMost(long skewMs) {
         Control c = control;
         return new Mixture(
                 size,

@@ -52,7 +52,7 @@ final class Scene implements AutoCloseable {
                 """
                 {kind: Namespace, metadata: {name: %s}}
                 ---
-                {kind: Stream, metadata: {name: in}}
+                {kind: Stream, metadata: {name: in}, spec: {offsets: dense}}
                 ---
                 {kind: Stream, metadata: {name: out}}
                 """

@@ -65,8 +65,12 @@ class EveryCellTest {
         play(Play.COMPACTION);
     }
 
+    boolean isDense() {
+        return false;
+    }
+
     private void play(Play play) throws Exception {
-        try (Scene scene = new Scene(play.hazard)) {
+        try (Scene scene = new Scene(play.hazard, isDense())) {
             for (DurableState state : DurableState.values()) {
                 if (state.name().matches(CHOSEN)) {
                     users.put(

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** The cluster that all users of one play share. The hazard may put another node in its place. */
 final class Scene implements AutoCloseable {
     final Hazard hazard;
+
+    /** Whether the streams of the users have dense offsets. */
+    final boolean dense;
+
     final InProcessCluster first;
     final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -37,6 +41,11 @@ final class Scene implements AutoCloseable {
     private @Nullable InProcessNode standby;
 
     Scene(Hazard hazard) {
+        this(hazard, false);
+    }
+
+    Scene(Hazard hazard, boolean dense) {
+        this.dense = dense;
         this.hazard = hazard;
         this.first = closing(new InProcessCluster(hazard == Hazard.RECOVERY ? 3 : 1, settings()));
         this.node = first.node(1);

@@ -22,7 +22,10 @@ final class StreamFixtures {
 
     static Callable<Fate> records(User user) {
         user.stream();
-        long offset = user.publish("a").get("offset").asLong();
+        long offset =
+                user.scene.dense
+                        ? publishBehindDeleted(user)
+                        : user.publish("a").get("offset").asLong();
         user.lateWork = () -> user.publish("late");
         return () -> {
             assertThat(user.records("$"))
@@ -31,6 +34,17 @@ final class StreamFixtures {
             assertThat(user.publish("new").get("offset").asLong()).isGreaterThan(offset);
             return fate;
         };
+    }
+
+    /** Deletions before and after the first copy end inside the batch of the record that stays. */
+    private static long publishBehindDeleted(User user) {
+        user.client()
+                .inTransaction(tx ->
+                        List.of("x", "y", "a")
+                                .forEach(key -> tx.publish(user.name, Event.record(key, key))));
+        until(() -> user.admin().trim(user.name, 0, 1) == 1);
+        user.laterChange = () -> user.admin().trim(user.name, 0, 2);
+        return 2;
     }
 
     static Fate fateOf(List<String> values, String... all) {

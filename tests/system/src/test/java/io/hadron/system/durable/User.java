@@ -68,9 +68,11 @@ final class User {
     }
 
     void apply(String kind, String object, String spec) {
+        String offsets = scene.dense && kind.equals("Stream") ? "offsets: dense, " : "";
         post(
                 "/apply",
-                "{kind: %s, metadata: {name: %s}, spec: {%s}}".formatted(kind, object, spec));
+                "{kind: %s, metadata: {name: %s}, spec: {%s}}"
+                        .formatted(kind, object, offsets + spec));
     }
 
     boolean has(String kind) {
