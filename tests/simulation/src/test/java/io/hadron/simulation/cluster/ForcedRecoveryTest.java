@@ -1,5 +1,7 @@
 package io.hadron.simulation.cluster;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.consumer.ConsumerController;
@@ -40,12 +42,13 @@ import org.junit.jupiter.api.Test;
  * new record. {@code -Dhadron.recoveries=N} plays more seeds.
  */
 class ForcedRecoveryTest {
-    @Test
-    void noGroupSkipsANewRecord() {
+    @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void noGroupSkipsANewRecord(boolean dense) {
         int seeds = Integer.getInteger("hadron.recoveries", Lanes.seeds(3, 15));
         int ahead = 0;
         for (int seed = 1; seed <= seeds || (ahead == 0 && seed <= 200); seed++) {
-            World world = new World(seed, false);
+            World world = new World(seed, false, dense);
             assertThat(world.skipped()).as("seed %d", seed).isEmpty();
             ahead += world.wasAhead ? 1 : 0;
         }
@@ -57,7 +60,7 @@ class ForcedRecoveryTest {
     void aPartitionThatDoesNotWaitForItsGroupsIsFound() {
         assertThat(
                         IntStream.rangeClosed(1, 100)
-                                .anyMatch(seed -> !new World(seed, true).skipped().isEmpty()))
+                                .anyMatch(seed -> !new World(seed, true, false).skipped().isEmpty()))
                 .isTrue();
     }
 
@@ -74,7 +77,7 @@ class ForcedRecoveryTest {
         private final boolean planted;
         private boolean wasAhead;
 
-        World(long seed, boolean planted) {
+        World(long seed, boolean planted, boolean dense) {
             this.planted = planted;
             this.seed = seed;
             this.dice = new Dice(seed);
@@ -86,7 +89,7 @@ class ForcedRecoveryTest {
                             5);
             Mixture mixture =
                     new Mixture(
-                            new Mixture.Size(5, 3),
+                            new Mixture.Size(5, 3, 0, dense),
                             drawn.deaths(),
                             drawn.wire(),
                             drawn.disks(),
@@ -168,7 +171,7 @@ class ForcedRecoveryTest {
                             await(() ->
                                     cluster.replicas().stream()
                                                     .allMatch(replica ->
-                                                            replica.log().committedEnd() > 0)
+                                                            replica.log().committedEnd() > 0 || replica.log().terms().isMarkedAt(0))
                                             && controller.group(stream).established() > 0))
                     .isTrue();
             List<NodeId> replicas = controller.group(stream).replicas().members();

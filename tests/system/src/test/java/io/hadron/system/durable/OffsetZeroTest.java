@@ -1,5 +1,6 @@
 package io.hadron.system.durable;
 
+import io.hadron.client.Publisher;
 import static io.hadron.server.fixture.InProcessBroker.PATIENCE;
 import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -190,7 +191,10 @@ class OffsetZeroTest {
                 input: $, triggers: [created], earlyEvents: 1h,
                 stages: [{name: approval, await: {types: [approved]}}, {name: ship, after: [approval]}]
                 """);
-        assertZero(user.publish("a", "type=approved", "partition=" + partition), "offset");
+        try (Publisher publisher = user.client().publisher(user.name)) {
+Event approval = Event.ofType("approved", "{}").key("a").partition(partition);
+assertThat(publisher.publish(approval).offset()).isZero();
+}
         user.publish("a", "type=created");
         user.receive(STAGES + "ship");
     }

@@ -42,7 +42,9 @@ final class StreamFixtures {
                 .inTransaction(tx ->
                         List.of("x", "y", "a")
                                 .forEach(key -> tx.publish(user.name, Event.record(key, key))));
-        until(() -> user.admin().trim(user.name, 0, 1) == 1);
+        // A later trim does not reach a mirror.
+long first = user.scene.hazard == Hazard.LINK ? 2 : 1;
+until(() -> user.admin().trim(user.name, 0, first) == first);
         user.laterChange = () -> user.admin().trim(user.name, 0, 2);
         return 2;
     }
