@@ -195,7 +195,7 @@ public enum DurableState {
             List.of(kept(), local(), kept(), kept(), kept())),
     MIRRORS(
             "the place of a mirror in its source",
-            "document Link, key m",
+            "document Link, key m, key l",
             List.of(
                     reported("it becomes an ordinary stream"),
                     local(),
