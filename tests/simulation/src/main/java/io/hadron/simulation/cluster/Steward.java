@@ -240,9 +240,9 @@ public final class Steward {
         change.remove().forEach(members::remove);
         var candidates = view.candidates().stream().filter(members::contains).toList();
         if (members.isEmpty()) {
-// A forced recovery has left only a member that is to go, and none is to join.
-changes.remove(change);
-} else if (candidates.isEmpty() && view.replicas().size() == 1) {
+            // A forced recovery has left only a member that is to go, and none is to join.
+            changes.remove(change);
+        } else if (candidates.isEmpty() && view.replicas().size() == 1) {
             // A forced recovery has left only a member that is to go, so the others join first.
             members.add(view.leader());
             controller().changeSet(group, new ReplicaSet(List.copyOf(members)), view.leader());

@@ -58,11 +58,17 @@ final class Route {
     /** Takes one step. The link turns when the new log is longer than the mirror by the lead. */
     private void diverge(Surroundings around, Orders orders, int lead) {
         long copied = scene.end(scene.partition(MirrorObjects.MIRROR));
-        if (!scene.isFaulty() && scene.end(partition) == 0 && scene.controller().offsets() != null) {
-// An empty dense log has no history from which another one could diverge.
-new SimOrderClient(around.forClient(), orders, new SimOrderClient.Targets(partition, null, null)).write();
-}
-if (impostor == null) {
+        if (!scene.isFaulty()
+                && scene.end(partition) == 0
+                && scene.controller().offsets() != null) {
+            // An empty dense log has no history from which another one could diverge.
+            new SimOrderClient(
+                            around.forClient(),
+                            orders,
+                            new SimOrderClient.Targets(partition, null, null))
+                    .write();
+        }
+        if (impostor == null) {
             if (copied > 0 && scene.create(MirrorObjects::impostor)) {
                 impostor =
                         new SimOrderClient(

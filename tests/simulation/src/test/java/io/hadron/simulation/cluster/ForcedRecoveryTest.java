@@ -1,7 +1,5 @@
 package io.hadron.simulation.cluster;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.consumer.ConsumerController;
@@ -36,6 +34,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A replica is catching up when the other two are lost. After the forced recovery no group skips a
@@ -43,8 +43,8 @@ import org.junit.jupiter.api.Test;
  */
 class ForcedRecoveryTest {
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void noGroupSkipsANewRecord(boolean dense) {
+    @ValueSource(booleans = {false, true})
+    void noGroupSkipsANewRecord(boolean dense) {
         int seeds = Integer.getInteger("hadron.recoveries", Lanes.seeds(3, 15));
         int ahead = 0;
         for (int seed = 1; seed <= seeds || (ahead == 0 && seed <= 200); seed++) {
@@ -60,7 +60,8 @@ void noGroupSkipsANewRecord(boolean dense) {
     void aPartitionThatDoesNotWaitForItsGroupsIsFound() {
         assertThat(
                         IntStream.rangeClosed(1, 100)
-                                .anyMatch(seed -> !new World(seed, true, false).skipped().isEmpty()))
+                                .anyMatch(
+                                        seed -> !new World(seed, true, false).skipped().isEmpty()))
                 .isTrue();
     }
 
@@ -171,7 +172,10 @@ void noGroupSkipsANewRecord(boolean dense) {
                             await(() ->
                                     cluster.replicas().stream()
                                                     .allMatch(replica ->
-                                                            replica.log().committedEnd() > 0 || replica.log().terms().isMarkedAt(0))
+                                                            replica.log().committedEnd() > 0
+                                                                    || replica.log()
+                                                                            .terms()
+                                                                            .isMarkedAt(0))
                                             && controller.group(stream).established() > 0))
                     .isTrue();
             List<NodeId> replicas = controller.group(stream).replicas().members();

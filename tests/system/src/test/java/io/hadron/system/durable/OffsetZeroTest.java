@@ -1,6 +1,5 @@
 package io.hadron.system.durable;
 
-import io.hadron.client.Publisher;
 import static io.hadron.server.fixture.InProcessBroker.PATIENCE;
 import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
+import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.Transaction;
@@ -192,9 +192,9 @@ class OffsetZeroTest {
                 stages: [{name: approval, await: {types: [approved]}}, {name: ship, after: [approval]}]
                 """);
         try (Publisher publisher = user.client().publisher(user.name)) {
-Event approval = Event.ofType("approved", "{}").key("a").partition(partition);
-assertThat(publisher.publish(approval).offset()).isZero();
-}
+            Event approval = Event.ofType("approved", "{}").key("a").partition(partition);
+            assertThat(publisher.publish(approval).offset()).isZero();
+        }
         user.publish("a", "type=created");
         user.receive(STAGES + "ship");
     }

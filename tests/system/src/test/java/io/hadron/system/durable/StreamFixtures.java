@@ -43,8 +43,8 @@ final class StreamFixtures {
                         List.of("x", "y", "a")
                                 .forEach(key -> tx.publish(user.name, Event.record(key, key))));
         // A later trim does not reach a mirror.
-long first = user.scene.hazard == Hazard.LINK ? 2 : 1;
-until(() -> user.admin().trim(user.name, 0, first) == first);
+        long first = user.scene.hazard == Hazard.LINK ? 2 : 1;
+        until(() -> user.admin().trim(user.name, 0, first) == first);
         user.laterChange = () -> user.admin().trim(user.name, 0, 2);
         return 2;
     }
