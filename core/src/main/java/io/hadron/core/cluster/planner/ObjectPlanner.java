@@ -147,7 +147,7 @@ final class ObjectPlanner {
     }
 
     private PlannedChange change(DesiredObject wish, SchemaObject now, Target target) {
-        List<FieldChange> fields = Target.difference(Target.of(now), target);
+        List<FieldChange> fields = Target.difference(Target.of(now), target, state.featureLevel());
         boolean replace =
                 needsReplacing(now.spec(), target.spec())
                         || (target.spec().follows() && !now.spec().follows());

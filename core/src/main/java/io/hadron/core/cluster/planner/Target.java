@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.fields.KindDefinition;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.QuotedText;
 import io.hadron.core.model.SchemaObject;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The labels and the complete spec that an object has, or is to get. */
 public record Target(Labels labels, Spec spec) {
+    private static final String LABELS = "metadata.labels.";
+
     public static Target of(SchemaObject object) {
         return new Target(object.meta().labels(), object.spec());
     }
@@ -37,9 +40,32 @@ public record Target(Labels labels, Spec spec) {
         return changes;
     }
 
+    /**
+     * From feature level 17 on, an empty label differs from none. A topic's config can be empty.
+     */
+    static List<FieldChange> difference(Target now, Target next, int featureLevel) {
+        List<FieldChange> changes = difference(now, next);
+        if (featureLevel >= FeatureLevel.FROM_KAFKA) {
+            next.emptyLabelsNotIn(now)
+                    .forEach(path -> changes.add(new FieldChange(path, "", shown(""))));
+            now.emptyLabelsNotIn(next)
+                    .forEach(path -> changes.add(new FieldChange(path, shown(""), "")));
+        }
+        return changes;
+    }
+
+    private List<String> emptyLabelsNotIn(Target other) {
+        return labels.values().entrySet().stream()
+                .filter(label ->
+                        label.getValue().isEmpty()
+                                && !other.labels.values().containsKey(label.getKey()))
+                .map(label -> LABELS + label.getKey())
+                .toList();
+    }
+
     private Map<String, String> texts() {
         Map<String, String> texts = new LinkedHashMap<>();
-        labels.values().forEach((key, value) -> texts.put("metadata.labels." + key, value));
+        labels.values().forEach((key, value) -> texts.put(LABELS + key, value));
         if (spec instanceof WorkSpec work) {
             work.fields().forEach((path, value) -> texts.put("spec." + path, shown(value)));
         } else {
