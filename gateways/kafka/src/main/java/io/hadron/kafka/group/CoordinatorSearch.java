@@ -67,7 +67,8 @@ record CoordinatorSearch(KafkaHost host) {
         Coordinator answer(byte type, String key) throws InterruptedException {
             try {
                 return FindCoordinatorResponse.prepareCoordinatorResponse(
-                        Errors.NONE, key, find(type, key));
+                                Errors.NONE, key, find(type, key))
+                        .setErrorMessage("");
             } catch (ApiException e) {
                 // Admin clients give a search up at NOT_COORDINATOR.
                 Errors error =
