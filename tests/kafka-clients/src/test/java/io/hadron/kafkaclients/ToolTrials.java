@@ -76,7 +76,7 @@ final class ToolTrials {
                         """
                         --topic NAME --num-cluster-nodes 2 --offsets-for-times-supported true
                         --cluster-id-supported true --expect-record-too-large-exception false
-                        --create-topics-supported true --describe-acls-supported false
+                        --create-topics-supported true --describe-acls-supported true
                         --describe-configs-supported true --idempotent-producer-supported true
                         """);
         assertThat(output).contains("SUCCESS");
@@ -138,7 +138,6 @@ final class ToolTrials {
         assertThat(acknowledged).isNotEmpty().doesNotHaveDuplicates();
     }
 
-    /** The copier expects a record at every offset, so it never ends by itself. */
     void copier() throws Exception {
         int count = 3_000;
         Topic input = scene.create(scene.name);
@@ -163,8 +162,8 @@ final class ToolTrials {
         scene.await("the first copies", () -> !output.poll().isEmpty());
         scene.killLeader(output, scene.transactionCoordinator(scene.name));
         assertThat(output.poll()).as("copies at the kill").hasSizeLessThan(count);
-        output.awaitKeys(count);
-        copier.stop();
+        // The copier ends when it has seen a record for every offset.
+        copier.finish();
         Promise.EXACTLY_ONCE.check(output.readAll(), count);
     }
 
