@@ -136,6 +136,11 @@
       <artifactId>hadron-operations</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
