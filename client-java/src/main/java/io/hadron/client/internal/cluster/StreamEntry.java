@@ -154,7 +154,8 @@ final class StreamEntry {
                 before.toBuilder()
                         .setMaxRecordBytes(news.getMaxRecordBytes())
                         .setRetentionMs(news.getRetentionMs())
-                        .setCompacted(news.getCompacted());
+                        .setCompacted(news.getCompacted())
+                        .setBrokerTimestamps(news.getBrokerTimestamps());
         BitSet changed = new BitSet();
         for (PartitionInfo partition : news.getPartitionsList()) {
             int index = partition.getIndex();
@@ -177,7 +178,8 @@ final class StreamEntry {
     private static boolean sameSettings(StreamInfo one, StreamInfo other) {
         return one.getMaxRecordBytes() == other.getMaxRecordBytes()
                 && one.getRetentionMs() == other.getRetentionMs()
-                && one.getCompacted() == other.getCompacted();
+                && one.getCompacted() == other.getCompacted()
+                && one.getBrokerTimestamps() == other.getBrokerTimestamps();
     }
 
     private static boolean isNews(PartitionInfo before, PartitionInfo now) {

@@ -156,9 +156,12 @@ public final class RecordRules {
      * a wrong one would silently lose the record.
      */
     public long timeOf(Event event, StreamLimits limits) {
-        return limits.brokerTimestamps()
-                ? withCheckedDelay(event, clock.millis(), limits.retentionMs())
-                : timeOf(event, limits.retentionMs());
+        if (!limits.brokerTimestamps()) {
+            return timeOf(event, limits.retentionMs());
+        }
+        long now = withCheckedDelay(event, clock.millis(), limits.retentionMs());
+        // The stream may have returned to the producer's timestamps a moment ago.
+        return event.timestamp() == Event.NOW ? now : event.timestamp();
     }
 
     /** As {@link #timeOf(Event, StreamLimits)}; a retention of 0 deletes nothing. */
