@@ -5,11 +5,15 @@ package io.hadron.client;
  * must not block.
  */
 public interface ReadMemory {
-    /**
-     * Returns the size of the largest batch that a reader keeps, before and after decompression, in
-     * bytes.
-     */
+    /** Returns the size of the largest batch that a reader keeps, in bytes. */
     int largestBatch();
+
+    /**
+     * Returns the size to which a kept batch may be decompressed. By default {@link #largestBatch}.
+     */
+    default int largestUnpacked(int packedBytes) {
+        return largestBatch();
+    }
 
     /** Returns false, and takes nothing, if there is no room now. */
     boolean tryTake(long bytes);

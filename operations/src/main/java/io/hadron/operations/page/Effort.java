@@ -46,6 +46,11 @@ public final class Effort {
             }
 
             @Override
+            public int largestUnpacked(int packedBytes) {
+                return memory.largestUnpacked(packedBytes);
+            }
+
+            @Override
             public boolean tryTake(long bytes) {
                 long copy = Math.min(bytes, MOST_HELD_BYTES);
                 boolean taken = memory.tryTake(bytes + copy);

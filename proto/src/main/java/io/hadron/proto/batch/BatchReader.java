@@ -223,12 +223,14 @@ public final class BatchReader {
         return BatchCodec.allocate(size, direct);
     }
 
-    private static ByteBuffer grow(ByteBuffer full, int needed) {
+    private ByteBuffer grow(ByteBuffer full, int needed) {
+        // Readers pay for the capacity, so it exceeds the limit by one chunk at most.
+        long doubled = Math.min(2L * full.capacity(), (long) maxUncompressedBytes + needed);
         int size =
                 (int)
                         Math.min(
                                 Integer.MAX_VALUE - 8L,
-                                Math.max(2L * full.capacity(), (long) full.position() + needed));
+                                Math.max(doubled, (long) full.position() + needed));
         return BatchCodec.allocate(size, full.isDirect()).put(full.flip());
     }
 

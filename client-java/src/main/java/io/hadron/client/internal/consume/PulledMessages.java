@@ -86,7 +86,7 @@ final class PulledMessages extends PullChannel {
         buffer.pushed(this);
     }
 
-    /** Returns null if the message's batch is too large. */
+    /** Returns null if the message or its batch is too large. */
     private @Nullable Message read(List<HeldBatch> batches, long offset, Push push) {
         while (!batches.isEmpty() && batches.get(0).lastOffset() < offset) {
             batches.remove(0);
@@ -99,12 +99,15 @@ final class PulledMessages extends PullChannel {
         }
         try {
             if (batch.isPacked()) {
-                batch.unpack(offset, lane.codec(), buffer.largestBytes());
+                batch.unpack(offset, lane.codec(), buffer.largestUnpacked(batch.sizeBytes()));
             }
             RecordView record = batch.recordFrom(offset, lane.codec());
             if (record == null || record.offset() != offset) {
                 throw new BatchFormatException(
                         BatchProblem.OFFSET, "offset " + offset + " is missing in its batch");
+            }
+            if ((long) record.keySize() + record.valueSize() > buffer.largestBytes()) {
+                return null;
             }
             return ReceivedMessage.copyOf(
                     session.source(), batch.leaderEpoch(), push.originAt(offset), record);

@@ -52,6 +52,10 @@ final class ReadAccount {
             return memory.largestBatch();
         }
 
+        int largestUnpacked(int packedBytes) {
+            return memory.largestUnpacked(packedBytes);
+        }
+
         void release() {
             synchronized (ReadAccount.this) {
                 if (!closed) {

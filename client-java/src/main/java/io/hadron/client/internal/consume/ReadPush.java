@@ -107,7 +107,9 @@ final class ReadPush {
         synchronized (UNPAID) {
             // A codec that stays open would keep native memory for each reader.
             try (BatchCodec codec = new BatchCodec()) {
-                long needed = (long) bytes + batch.unpack(nextOffset, codec, payer.largestBatch());
+                long needed =
+                        (long) bytes
+                                + batch.unpack(nextOffset, codec, payer.largestUnpacked(bytes));
                 shortage = payer.covers(needed) ? 0 : needed;
             } catch (BatchFormatException e) {
                 if (e.problem() != BatchProblem.UNCOMPRESSED_TOO_LARGE) {

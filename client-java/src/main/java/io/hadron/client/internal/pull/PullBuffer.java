@@ -88,6 +88,10 @@ public final class PullBuffer<T> implements Puller<T> {
         return memory.largestBatch();
     }
 
+    public int largestUnpacked(int packedBytes) {
+        return memory.largestUnpacked(packedBytes);
+    }
+
     public void opened(PullChannel channel) {
         demand.add(channel);
         if (isOpen() && demand.channels() > paidChannels) {

@@ -46,6 +46,12 @@ public final class ReadBuffers implements ReadMemory, AutoCloseable {
         return LARGEST_BATCH;
     }
 
+    /** Both forms share the room, so the 16 MiB that Kafka's producers may pack into 1 MiB fit. */
+    @Override
+    public int largestUnpacked(int packedBytes) {
+        return 2 * LARGEST_BATCH - packedBytes;
+    }
+
     @Override
     public synchronized boolean tryTake(long bytes) {
         boolean taken =

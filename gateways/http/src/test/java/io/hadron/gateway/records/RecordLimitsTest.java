@@ -77,7 +77,7 @@ class RecordLimitsTest {
         assertThat(valuesOf(stream.get("")).getFirst()).hasSize(8 * MIB - 12);
         String from = "from=" + stream.add(0, "before");
         stream.add(0, "x".repeat(13 * MIB));
-        stream.add(List.of(event(0, "x".repeat(13 * MIB))), PACKED);
+        stream.add(List.of(event(0, "x".repeat(19 * MIB))), PACKED);
         stream.add(0, "after");
         Reply first = stream.get(from);
         assertThat(valuesOf(first)).containsExactly("before");
@@ -94,6 +94,20 @@ class RecordLimitsTest {
             out.write(new byte[8 * MIB + 1]);
         }
         stream.post("", Upload.NDJSON, bomb.toByteArray()).error(413);
+    }
+
+    @Test
+    void aBatchThatUnpacksTo16MibIsRead() {
+        TestStream stream = TestStream.of("maxRecordSize: 20MiB");
+        for (Compression codec : List.of(Compression.LZ4, Compression.ZSTD)) {
+            String query = "preview=3&from=" + stream.add(0, "a");
+            stream.add(List.of(event(0, "x".repeat(16 * MIB))), PACKED.withCompression(codec));
+            assertThat(stream.all(query)).containsExactly("a", "xxx");
+            try (Http.Events events = stream.node().http().events(stream.path(query))) {
+                assertThat(Stream.generate(() -> FollowTest.value(events)).limit(2))
+                        .containsExactly("a", "xxx");
+            }
+        }
     }
 
     @Test
