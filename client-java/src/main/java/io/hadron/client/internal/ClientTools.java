@@ -37,6 +37,7 @@ import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The client's interface for Hadron's own tools: commands, gateways, links, backups and workers.
@@ -151,6 +152,14 @@ public final class ClientTools {
      */
     public static Consumer openMixed(SubscriptionBuilder group) {
         return ((SubscriptionRequest) group).openMixed();
+    }
+
+    /**
+     * Makes a poll without a wait for filling end at such a message, before the next one is
+     * unpacked.
+     */
+    public static void endBatchesAfter(Consumer member, Predicate<Message> last) {
+        SubscriptionRequest.endBatchesAfter(member, last);
     }
 
     /**

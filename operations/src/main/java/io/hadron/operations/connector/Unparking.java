@@ -7,6 +7,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Transaction;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
@@ -16,6 +17,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Task;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -64,6 +66,9 @@ final class Unparking {
                         .member(purpose.name().toLowerCase(Locale.ROOT))
                         .maxInFlight(window())
                         .open()) {
+            // The window has no room for many records that fit the input only when compressed.
+            ClientTools.endBatchesAfter(
+                    member, letter -> letter.header(ReservedHeaders.LETTER_COMPRESSED) != null);
             if (group.lag() > 0) {
                 drain(member, end);
                 call.admin().trim(parked, 0, end);

@@ -1,9 +1,11 @@
 package io.hadron.client.internal.consume;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.Message;
 import io.hadron.proto.batch.BatchFormatException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ final class Inbox extends PushInbox<Push, GroupDelivery> {
     private final ArrayDeque<GroupDelivery> pending = new ArrayDeque<>();
 
     private final Suspects suspects = new Suspects();
+    private volatile Predicate<Message> endsBatch = message -> false;
     private boolean leaving;
     private int out;
 
@@ -68,11 +71,17 @@ final class Inbox extends PushInbox<Push, GroupDelivery> {
         }
     }
 
-    /** Moves available messages to a list until it has {@code max} entries. Does not wait. */
-    void takeMore(List<? super GroupDelivery> into, int max) {
+    void endBatchesAfter(Predicate<Message> last) {
+        endsBatch = last;
+    }
+
+    /** Adds available messages to a begun batch until it has {@code max} entries. Does not wait. */
+    void takeMore(List<GroupDelivery> into, int max) {
         lock.lock();
         try {
-            while (into.size() < max && ended == null) {
+            while (into.size() < max
+                    && ended == null
+                    && !endsBatch.test(into.get(into.size() - 1))) {
                 GroupDelivery next = poll();
                 if (next == null) {
                     return;

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -192,6 +193,10 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
         GroupConsumer consumer = joining(null).get();
         consumer.mixRetries();
         return consumer;
+    }
+
+    public static void endBatchesAfter(Consumer member, Predicate<Message> last) {
+        ((GroupConsumer) member).inbox().endBatchesAfter(last);
     }
 
     public void takeRuns() {

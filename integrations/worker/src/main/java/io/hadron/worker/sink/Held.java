@@ -46,7 +46,7 @@ record Held(
         return size(message) + MESSAGE_OVERHEAD + (long) HEADER_OVERHEAD * message.headers().size();
     }
 
-    private static long size(Message message) {
+    static long size(Message message) {
         long bytes = size(message.keyBuffer()) + size(message.valueBuffer());
         for (RecordHeader header : message.headers()) {
             byte[] value = header.value();

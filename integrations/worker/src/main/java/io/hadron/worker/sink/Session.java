@@ -29,22 +29,30 @@ final class Session implements AutoCloseable {
     private final Scope scope;
     private final Backlog backlog;
     private final RetryRule rule;
+    private final InflatedRecords inflated;
     private final BooleanSupplier confirmed;
     private final List<Runnable> closers = new CopyOnWriteArrayList<>();
     private final Set<Receipt> failing = new HashSet<>();
     private volatile @Nullable Throwable failure;
     private volatile boolean ending;
     private volatile boolean stale;
+    private volatile boolean outgrown;
 
     /**
      * While set, the status shows the failure of records that have stepped aside until this time.
      */
     private @Nullable Long asideUntilNanos;
 
-    Session(Scope scope, Backlog backlog, RetryRule rule, BooleanSupplier confirmed) {
+    Session(
+            Scope scope,
+            Backlog backlog,
+            RetryRule rule,
+            InflatedRecords inflated,
+            BooleanSupplier confirmed) {
         this.scope = scope;
         this.backlog = backlog;
         this.rule = rule;
+        this.inflated = inflated;
         this.confirmed = confirmed;
     }
 
@@ -66,6 +74,8 @@ final class Session implements AutoCloseable {
         } else {
             Consumer consumer = ClientTools.openMixed(member.maxInFlight(credit));
             closers.add(consumer::close);
+            ClientTools.endBatchesAfter(
+                    consumer, message -> !backlog.window().fits(Held.size(message)));
             feed(() -> admit(consumer.pollBatch(credit, LONG_POLL), group == Owned.TASKS));
         }
     }
@@ -75,13 +85,29 @@ final class Session implements AutoCloseable {
                 .name("worker-sink-intake")
                 .start(() -> {
                     try {
-                        while (!ending) {
-                            backlog.add(intake.call());
+                        while (!ending && !outgrown) {
+                            add(intake.call());
                         }
                     } catch (Throwable e) {
                         fail(e);
                     }
                 });
+    }
+
+    private void add(List<Held> messages) {
+        long largest = messages.stream().mapToLong(Held::bytes).max().orElse(0);
+        if (backlog.window().fits(largest)) {
+            inflated.fitted(largest);
+            backlog.add(messages);
+        } else {
+            inflated.outgrown(largest);
+            outgrown = true;
+        }
+    }
+
+    /** True if a record needs a smaller window. It comes again in the next session. */
+    boolean isOutgrown() {
+        return outgrown;
     }
 
     /**

@@ -28,6 +28,7 @@ public final class SinkService extends PausableService {
     private final Sink sink;
     private final Batching batching;
     private final RetryRule rule;
+    private final InflatedRecords inflated = new InflatedRecords();
     private boolean slow;
     private volatile boolean fetched;
 
@@ -53,10 +54,10 @@ public final class SinkService extends PausableService {
     protected void work() throws Exception {
         Document document = scope.document();
         boolean runs = takesRuns();
-        Window window = Window.of(scope, batching, runs);
+        Window window = Window.of(scope, batching, runs, inflated);
         Backlog backlog =
                 new Backlog(batching, window, order(runs), document.spec().keyOrdered() && !runs);
-        Session session = new Session(scope, backlog, rule, this::isConfirmed);
+        Session session = new Session(scope, backlog, rule, inflated, this::isConfirmed);
         List<Writer> writers =
                 Stream.generate(() -> new Writer(scope, sink, session))
                         .limit(Math.min(document.spec().parallel(), window.input()))
@@ -74,7 +75,11 @@ public final class SinkService extends PausableService {
             session.subscribe(
                     document.owned(Owned.TASKS), Owned.TASKS, window.credit(Held.RETRIED), runs);
             writers.forEach(writer -> writer.thread().start());
-            while (goesOn() && session.mayWrite() && review.isAlive() && !backlog.isWornOut()) {
+            while (goesOn()
+                    && session.mayWrite()
+                    && !session.isOutgrown()
+                    && review.isAlive()
+                    && !backlog.isWornOut()) {
                 fetched = backlog.hasFresh();
                 watch(writers);
             }
@@ -122,7 +127,7 @@ public final class SinkService extends PausableService {
                     trimRetried();
                 }
             } while ((runs || polls % POLLS_BETWEEN_TRIMS != 0 || !takesRuns())
-                    && backlog.window().equals(Window.of(scope, batching, runs)));
+                    && backlog.window().equals(Window.of(scope, batching, runs, inflated)));
         } catch (InterruptedException | RuntimeException e) {
             session.fail(e);
         }

@@ -19,12 +19,15 @@ record Window(int input, int partitions, int maxRecordSize, long bytes) {
     private static final int RETRIED_SHARE = 4;
     private static final int MOST_PULLED_BYTES = 32 << 20;
 
-    /** Credit counts messages, so the window is sized for the largest that the input allows. */
-    static Window of(Scope scope, Batching batching, boolean runs) {
+    /** Room for the headers that Hadron adds to a record. */
+    private static final int HEADER_ROOM = 64 << 10;
+
+    /** Credit counts messages, so the window is sized for the largest that may come. */
+    static Window of(Scope scope, Batching batching, boolean runs, InflatedRecords inflated) {
         WorkSpec spec = scope.document().spec();
         String input = Objects.requireNonNull(spec.input());
         int partitions = scope.stream(input).partitions().size();
-        int largest = scope.maxRecordSize(input);
+        int largest = Math.max(scope.maxRecordSize(input), inflated.largest());
         long wanted =
                 spec.parallel()
                         * Math.max(Math.max(AHEAD_OF_WRITER, partitions), 2L * batching.records());
@@ -38,6 +41,10 @@ record Window(int input, int partitions, int maxRecordSize, long bytes) {
                         && (runs || !spec.keyOrdered());
         return new Window(
                 credit, partitions, largest, pulls ? scope.window(MOST_PULLED_BYTES, 1) : 0);
+    }
+
+    boolean fits(long recordBytes) {
+        return recordBytes - HEADER_ROOM <= maxRecordSize;
     }
 
     boolean pulls() {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
+import io.hadron.client.PublisherOptions;
 import io.hadron.client.StartAt;
 import io.hadron.operations.work.Report;
 import io.hadron.plugin.Batching;
@@ -19,6 +20,7 @@ import io.hadron.plugin.RetryAfter;
 import io.hadron.plugin.Sink;
 import io.hadron.plugin.SinkFactory;
 import io.hadron.plugin.Unusable;
+import io.hadron.proto.batch.Compression;
 import io.hadron.worker.OneConnector;
 import io.hadron.worker.Tenant;
 import io.hadron.worker.TestCluster;
@@ -26,6 +28,7 @@ import io.hadron.worker.Worker;
 import io.hadron.worker.WorkerOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -110,6 +113,34 @@ class SinkServiceTest {
         start("", new Batching(100, 1_000, Duration.ofMillis(30)), (batch, _) -> store(batch));
         connector.publish("d");
         await("the flush", () -> written.contains("d"));
+    }
+
+    @Test
+    @Tag("slow")
+    void recordsAboveTheLimitOfTheInputTakeAQuarterOfTheHeapAtMost() {
+        int bytes = 15 << 20;
+        int fitting = (int) (Runtime.getRuntime().maxMemory() / 4 / bytes);
+        int count = fitting + 8;
+        // Kafka's producers need no higher limit for such records.
+        connector.apply("Stream", "in", "maxRecordSize: 16MiB");
+        try (var publisher =
+                tenant.client()
+                        .publisher(
+                                tenant.name() + "/in",
+                                PublisherOptions.defaults().withCompression(Compression.ZSTD))) {
+            Collections.nCopies(count, Event.record(new byte[1], new byte[bytes]))
+                    .forEach(publisher::publish);
+        }
+        connector.apply("Stream", "in", "maxRecordSize: 1MiB");
+
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        start(
+                "parallel: 1, output: out",
+                new Batching(count, Integer.MAX_VALUE, Duration.ofSeconds(2)),
+                (batch, _) -> sizes.add(batch.size()));
+        connector.awaitLag(0);
+        assertThat(sizes).allMatch(size -> size <= fitting);
+        assertThat(sizes.stream().mapToInt(size -> size).sum()).isGreaterThanOrEqualTo(count);
     }
 
     @Test
