@@ -3,7 +3,9 @@ package io.hadron.control.pipeline;
 import io.hadron.control.shard.Sha256;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.PartitionPlace;
+import io.hadron.control.stream.StreamController;
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.pipeline.Blob;
 import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.Output;
@@ -177,7 +179,10 @@ final class Events {
 
     /** Returns the size of a stored record as publishers compare it with maxRecordSize. */
     static long size(ByteBuffer bytes) {
-        RecordView record = record(bytes);
+        return size(record(bytes));
+    }
+
+    private static long size(RecordView record) {
         return BatchBuilder.singleRecordBound(
                         Math.max(0, record.keySize()),
                         Math.max(0, record.valueSize()),
@@ -215,7 +220,7 @@ final class Events {
             OutputLane.Batch batch,
             List<ByteBuffer> payloads,
             ProducerStamp producer,
-            PartitionPlace place,
+            StreamController input,
             long nowMs,
             ByteBuffer room) {
         BatchBuilder builder = BUILDER.get().begin(room);
@@ -224,7 +229,12 @@ final class Events {
             RecordView record = record(payloads.get(i));
             // A stream that deletes by age would delete the copy of an old event at once.
             long timestamp = output.letter() == null ? record.timestamp() : nowMs;
-            List<RecordHeader> headers = headers(output, record, place);
+            List<RecordHeader> headers = headers(output, record, input.place());
+            if (output.letter() != null
+                    && size(record) > input.maxRecordBytes()
+                    && input.post().metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
+                headers.add(header(ReservedHeaders.LETTER_COMPRESSED, true));
+            }
             UUID work = output.work();
             if (work != null) {
                 WorkIds.stamp(work, timestamp, record.key(), record.value(), headers);

@@ -258,7 +258,7 @@ final class OutputSender {
                             flight.batch,
                             loaded.payloads(),
                             producer,
-                            writer.partition.place(),
+                            writer.partition,
                             writer.services.clock().wallMs(),
                             room.bytes());
             Payload payload =

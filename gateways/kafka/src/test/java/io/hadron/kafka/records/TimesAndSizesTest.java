@@ -34,6 +34,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
@@ -45,6 +46,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class TimesAndSizesTest {
@@ -230,6 +233,71 @@ class TimesAndSizesTest {
                     .extracting(RecordBatch::timestampType)
                     .containsOnly(TimestampType.LOG_APPEND_TIME);
             assertThat(topic.list(now).offset()).isEqualTo(all.get(0).offset());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLargeRecordReturnsFromTheLetterOfAPipeline(boolean asNewRecord) {
+        try (RawTopic topic = RawTopic.create(NODE, "offsets: dense");
+                RawTopic letters = RawTopic.create(NODE, "")) {
+            topic.append(0, undated(REPORT));
+            NODE.apply(
+                    "Pipeline",
+                    topic.name(),
+                    "input: %s, start: first, deadLetter: %s, stages: [{name: a}]"
+                            .formatted(topic.name(), letters.name()));
+            AtomicBoolean mended = new AtomicBoolean();
+            AtomicBoolean whole = new AtomicBoolean();
+            try (var _ =
+                    NODE.hadron()
+                            .stage(topic.name(), "a")
+                            .handle(task -> {
+                                if (!mended.get()) {
+                                    return StageOutcome.reject("no");
+                                }
+                                whole.set(REPORT.equals(task.root().valueText()));
+                                return StageOutcome.done();
+                            })) {
+                read(letters, 1);
+                until(() ->
+                        NODE.hadron()
+                                .admin()
+                                .pipelines()
+                                .details(topic.name(), "0/0")
+                                .info()
+                                .state()
+                                .equals("DEAD_LETTERED"));
+                mended.set(true);
+                var _ =
+                        DeadLetterOperations.redrive(
+                                new QuietCall(NODE.hadron(), PATIENCE, ZoneOffset.UTC),
+                                new LetterOwner(
+                                        true,
+                                        "default",
+                                        topic.name(),
+                                        topic.name(),
+                                        letters.name()),
+                                new RedriveOrder(
+                                        asNewRecord ? topic.name() : null, 1, List.of(), null, ""),
+                                Allowance.unlimited());
+                until(whole::get);
+            }
+        }
+    }
+
+    @Test
+    void aRunningPublisherKeepsItsTimestampsOnceTheBrokersTimeIsOff() {
+        Event old = Event.record("k", "v").timestamp(now - DAY_MS);
+        try (RawTopic topic = RawTopic.create(NODE, "timestamps: broker");
+                var publisher = NODE.hadron().publisher(topic.name())) {
+            publisher.publish(old);
+            NODE.apply("Stream", topic.name(), "timestamps: producer");
+            assertThat(
+                            read(topic, Math.toIntExact(publisher.publish(old).offset()))
+                                    .getLast()
+                                    .timestamp())
+                    .isEqualTo(old.timestamp());
         }
     }
 }
