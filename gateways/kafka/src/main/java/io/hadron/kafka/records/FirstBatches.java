@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,9 @@ final class FirstBatches {
 
     private final Map<Team, SequencedMap<Key, Awaited>> failed = new HashMap<>();
     private final LongSupplier nanos;
-    private volatile int count;
+
+    /** A former leader keeps its entries for good, so stored batches look here without the lock. */
+    private final Set<Key> keys = ConcurrentHashMap.newKeySet();
 
     FirstBatches() {
         this(System::nanoTime);
@@ -45,7 +49,7 @@ final class FirstBatches {
     }
 
     boolean isEmpty() {
-        return count == 0;
+        return keys.isEmpty();
     }
 
     /** Notes a refusal after which the producer sends the batch again. */
@@ -65,7 +69,13 @@ final class FirstBatches {
         }
     }
 
-    synchronized void stored(Key key, int sequence) {
+    void stored(Key key, int sequence) {
+        if (keys.contains(key)) {
+            settle(key, sequence);
+        }
+    }
+
+    private synchronized void settle(Key key, int sequence) {
         Awaited known = get(key);
         if (known != null && !isAfter(known.sequence, sequence)) {
             remove(key);
@@ -116,7 +126,8 @@ final class FirstBatches {
         remove(key);
         failed.computeIfAbsent(key.team(), _ -> new LinkedHashMap<>())
                 .put(key, new Awaited(sequence, first, nanos.getAsLong()));
-        if (++count > MOST) {
+        keys.add(key);
+        if (keys.size() > MOST) {
             remove(
                     Collections.max(failed.values(), Comparator.comparingInt(Map::size))
                             .sequencedKeySet()
@@ -127,7 +138,7 @@ final class FirstBatches {
     private synchronized void remove(Key key) {
         Map<Key, Awaited> own = failed.get(key.team());
         if (own != null && own.remove(key) != null) {
-            count--;
+            keys.remove(key);
             if (own.isEmpty()) {
                 failed.remove(key.team());
             }
