@@ -52,6 +52,22 @@ class SchedulesTest extends LocalTest {
     }
 
     @Test
+    void aStreamWithTheBrokersTimeGetsEachEventOnce() {
+        goTo("01-01T00:10");
+        hadron.applyYaml(
+                "{kind: Stream, metadata: {name: b}, spec: {offsets: dense, timestamps: broker}}");
+        hadron.applyYaml(document("cron: '0 * * * *', stream: b")).advance(Duration.ofHours(3));
+
+        assertThat(ids("b"))
+                .map(id -> id.substring(11, 16))
+                .containsExactly("01:00", "02:00", "03:00");
+        assertThat(hadron.outputs("b"))
+                .map(event ->
+                        Instant.ofEpochMilli(event.timestamp()).atZone(ZoneOffset.UTC).getHour())
+                .containsExactly(1, 2, 3);
+    }
+
+    @Test
     void changesAndMorePartitionsRepeatNothing() {
         goTo("01-01T00:10");
         hadron.applyYaml(document("cron: '0 * * * *', stream: out"));
