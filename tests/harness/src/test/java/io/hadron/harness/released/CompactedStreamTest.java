@@ -60,8 +60,10 @@ class CompactedStreamTest {
                 assertThat(purged.removeIf(line -> line.endsWith("=null"))).isTrue();
                 purged.add(last); // the last record stays, although it is a tombstone
 
+                long lastOffset = Long.parseLong(last.substring(0, last.indexOf(' ')));
                 await().atMost(PATIENCE)
-                        .until(() -> isClean(client, KEPT) && isClean(client, PURGED));
+                        .until(() ->
+                                isClean(client, KEPT, 0) && isClean(client, PURGED, lastOffset));
 
                 List<String> printed = readWithReleasedClient(cluster.contact().url());
                 check(client, KEPT, printed, kept);
@@ -130,15 +132,15 @@ class CompactedStreamTest {
         }
     }
 
-    private static boolean isClean(HadronClient client, String stream) {
+    private static boolean isClean(HadronClient client, String stream, long purgedTo) {
         var partition =
                 client.admin()
                         .describe(new ObjectRef("Stream", "default", stream))
                         .partitions()
                         .getFirst();
         var marks = Objects.requireNonNull(partition.compaction());
-        return partition.committedEnd()
-                == (stream.equals(PURGED) ? marks.tombstonesRemovedTo() + 1 : marks.compactedTo());
+        return partition.committedEnd() == marks.compactedTo()
+                && marks.tombstonesRemovedTo() == purgedTo;
     }
 
     private List<String> readWithReleasedClient(String url) throws Exception {
