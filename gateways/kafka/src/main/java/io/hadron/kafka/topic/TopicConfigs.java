@@ -58,11 +58,28 @@ record TopicConfigs(StreamSpec spec, Labels labels, TopicMapping mapping) {
     }
 
     Map<String, String> inherited() {
-        return stored(labels).inherited();
+        return enforced(stored(labels).inherited());
     }
 
     SortedMap<String, String> explicit() {
-        return stored(labels).explicit(spec, mapping);
+        return enforced(stored(labels).explicit(spec, mapping));
+    }
+
+    /** Leaves out the limits of timestamps that are only labels. Tools then set them again. */
+    private SortedMap<String, String> enforced(Map<String, String> configs) {
+        SortedMap<String, String> values = new TreeMap<>(configs);
+        if (mapping.level() >= FeatureLevel.FROM_KAFKA) {
+            if (spec.timestamps().past() == null) {
+                values.remove(TopicMapping.PAST);
+            }
+            if (spec.timestamps().future() == null) {
+                values.remove(TopicMapping.FUTURE);
+            }
+            if (!spec.timestamps().hasLimits()) {
+                values.remove(TopicMapping.DIFFERENCE);
+            }
+        }
+        return values;
     }
 
     int factor() {
@@ -76,7 +93,7 @@ record TopicConfigs(StreamSpec spec, Labels labels, TopicMapping mapping) {
 
     /** Applies a request. Where key compaction cannot end, it stays unless the request names it. */
     TopicConfigs changed(ConfigChange change) {
-        SortedMap<String, String> before = explicit();
+        SortedMap<String, String> before = stored(labels).explicit(spec, mapping);
         Map<String, String> next = change.applyTo(before, KEYS);
         if (change.replaces()
                 && spec.retention().compact()

@@ -157,7 +157,10 @@ class TopicConfigsTest {
         var raised = new TopicConfigs(limited.spec(), limited.labels(), MAPPING);
         assertThat(StreamHazard.of(raised.spec(), raised.labels()))
                 .containsExactly(StreamHazard.TIMESTAMP_LABELS);
-        assertThat(raised.with(raised.explicit()).spec().timestamps().future()).hasMillis(5);
+        assertThat(raised.explicit()).isEmpty();
+        TopicConfigs altered = change(raised, OpType.SET, "segment.ms=7");
+        assertThat(altered.spec().timestamps().future()).hasMillis(5);
+        assertThat(altered.explicit()).containsEntry("message.timestamp.after.max.ms", "5");
     }
 
     @Test
