@@ -4,13 +4,17 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.proto.wire.LinkKafkaQuestion;
 import io.hadron.proto.wire.LinkKafkaSurvey;
 import io.hadron.server.config.ServerConfig;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** One answer about a Kafka, while its parts are collected. Blocks, and throws Kafka's errors. */
 public final class KafkaSurvey {
@@ -31,13 +35,24 @@ public final class KafkaSurvey {
         new TopicSurvey(survey, config, view).add(question.getTopicsList());
         if (question.getClientsOfCount() > 0) {
             Set<String> topics = Set.copyOf(question.getClientsOfList());
-            new GroupSurvey(survey, topics).add();
+            new ReaderSurvey(survey, topics).add();
             new TransactionSurvey(survey).add(topics);
         }
         if (question.getCluster()) {
             new ClusterSurvey(survey, config).add();
         }
         return survey.found.build();
+    }
+
+    /** Returns nothing before Kafka 2.3, which tells no rights at all. */
+    Optional<Set<AclOperation>> clusterRights() {
+        try {
+            var options = new DescribeClusterOptions().includeAuthorizedOperations(true);
+            return Optional.ofNullable(
+                    await(admin.describeCluster(options).authorizedOperations()));
+        } catch (UnsupportedVersionException _) {
+            return Optional.empty();
+        }
     }
 
     void omit(String kind, String name, String reason) {

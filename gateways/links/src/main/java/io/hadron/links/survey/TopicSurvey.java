@@ -39,7 +39,9 @@ record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view) {
                 survey.admin
                         .describeTopics(
                                 topics,
-                                new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                                new DescribeTopicsOptions()
+                                        .includeAuthorizedOperations(
+                                                survey.clusterRights().isPresent()))
                         .topicNameValues();
         var configs =
                 survey.admin

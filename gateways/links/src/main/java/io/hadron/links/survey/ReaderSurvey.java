@@ -14,7 +14,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -28,7 +27,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Finds the groups that read some topics, with their members and offsets. */
-record GroupSurvey(KafkaSurvey survey, Set<String> topics) {
+record ReaderSurvey(KafkaSurvey survey, Set<String> topics) {
     private static final int PAGE = 200;
 
     /**
@@ -57,7 +56,7 @@ record GroupSurvey(KafkaSurvey survey, Set<String> topics) {
                         addPage(
                                 page,
                                 survey.admin.describeConsumerGroups(page).describedGroups(),
-                                GroupSurvey::members));
+                                ReaderSurvey::members));
         for (List<String> page : pages(jobs)) {
             addPage(
                             page,
@@ -161,18 +160,11 @@ record GroupSurvey(KafkaSurvey survey, Set<String> topics) {
 
     /** Kafka leaves the other groups out of its list, without an error. */
     private void checkSight() {
-        Set<AclOperation> rights =
-                await(
-                        survey.admin
-                                .describeCluster(
-                                        new DescribeClusterOptions()
-                                                .includeAuthorizedOperations(true))
-                                .authorizedOperations());
-        if (rights != null && !rights.contains(AclOperation.DESCRIBE)) {
+        if (!survey.clusterRights().orElse(Set.of()).contains(AclOperation.DESCRIBE)) {
             survey.omit(
                     "unchecked",
                     "groups",
-                    "without Describe on the cluster, the link's user may not see all of them");
+                    "the link's user sees all of them only with Describe on the cluster, which Kafka does not confirm");
         }
     }
 }
