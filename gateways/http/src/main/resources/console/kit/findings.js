@@ -38,6 +38,7 @@ const LISTS = new Map([
   ['broken-link', '/links'],
   ['lagging-mirror', '/links'],
   ['lost-offsets', '/links'],
+  ['stray-records', '/links'],
 ]);
 
 const Context = createContext(/** @type {Report} */ ({}));

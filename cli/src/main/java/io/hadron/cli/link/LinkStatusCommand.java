@@ -42,6 +42,7 @@ final class LinkStatusCommand extends CliCommand {
         session.output().rows(rows, TABLE);
         session.output().flush();
         LinkStatus.warnings(session, rows).forEach(text -> session.say("warning: " + text));
+        LinkStatus.strays(session, link).forEach(text -> session.say("warning: " + text));
         if (rows.isEmpty()) {
             session.say("There are no mirrors; hadron link mirror creates them.");
         }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param parts by partition; a partition without facts has no entry
  * @param promotedFrom the former origin of a promoted stream
  * @param promotedGroups the groups and pipelines that followed until the promotion
+ * @param promotedEnds the ends at which a topic of Kafka was promoted, by partition; -1 = unknown
  */
 public record MirrorState(
         long epoch,
@@ -25,19 +26,21 @@ public record MirrorState(
         String obstacle,
         SortedMap<Integer, Part> parts,
         @Nullable MirrorSpec promotedFrom,
-        List<ObjectId> promotedGroups) {
+        List<ObjectId> promotedGroups,
+        List<Long> promotedEnds) {
     /** The state of a new mirror, and of a stream that never was a mirror. */
     public static final MirrorState NONE = new MirrorState(0, null, "", new TreeMap<>());
 
     public MirrorState {
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
         promotedGroups = List.copyOf(promotedGroups);
+        promotedEnds = List.copyOf(promotedEnds);
     }
 
     /** The state before a promotion. */
     public MirrorState(
             long epoch, @Nullable Pin pin, String obstacle, SortedMap<Integer, Part> parts) {
-        this(epoch, pin, obstacle, parts, null, List.of());
+        this(epoch, pin, obstacle, parts, null, List.of(), List.of());
     }
 
     /** The identity of the source's stream. */
@@ -91,8 +94,10 @@ public record MirrorState(
         }
     }
 
-    public static MirrorState promoted(MirrorSpec from, List<ObjectId> groups) {
-        return new MirrorState(0, null, "", new TreeMap<>(), from, groups);
+    /** Keeps only the ends of Kafka's topics: older nodes promote other mirrors without them. */
+    public static MirrorState promoted(MirrorSpec from, List<ObjectId> groups, List<Long> ends) {
+        boolean kept = from instanceof MirrorSpec.Linked source && source.fromKafka();
+        return new MirrorState(0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of());
     }
 
     /**

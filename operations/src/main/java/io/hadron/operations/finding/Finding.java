@@ -66,6 +66,7 @@ public record Finding(
         BROKEN_LINK,
         LAGGING_MIRROR,
         LOST_OFFSETS,
+        STRAY_RECORDS,
         STUCK_SCHEDULE,
         SKIPPED_TIMES,
         WORKER_DOWN,

@@ -41,6 +41,7 @@ public final class Findings {
     private static final int MOST_CAUSES = 3;
 
     private final WorkFindings work = new WorkFindings();
+    private final StrayFindings strays = new StrayFindings();
     private volatile Deadline certificatesFine = Deadline.after(Duration.ZERO);
 
     /**
@@ -106,6 +107,10 @@ public final class Findings {
         checks.put(
                 "Connectors",
                 deadline.begin(() -> WorkFindings.ofConnectors(letters, namespace, earlier)));
+        if (ofCluster) {
+            checks.put(
+                    "Promoted topics", deadline.begin(() -> strays.of(admin, namespace, earlier)));
+        }
         checks.put("Jobs", deadline.begin(() -> work.ofJobs(letters, namespace)));
         List<Finding> found = new ArrayList<>();
         Map<String, String> failed = new LinkedHashMap<>();

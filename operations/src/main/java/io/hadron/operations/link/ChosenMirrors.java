@@ -36,6 +36,7 @@ final class ChosenMirrors {
     private final Set<String> staying = new HashSet<>();
     private final Set<String> existing = new HashSet<>();
     private final Set<String> topics = new HashSet<>();
+    private final Set<String> promotedTopics = new HashSet<>();
     private final Promotion.Order order;
 
     ChosenMirrors(Promotion.Order order, List<ObjectInfo> objects) {
@@ -49,9 +50,13 @@ final class ChosenMirrors {
      */
     ChosenMirrors(Promotion.Order order, List<ObjectInfo> objects, boolean kafka) {
         this.order = order;
-        objects.stream()
-                .filter(info -> order.link().equals(ObjectFacts.of(info).promotedFrom()))
-                .forEach(info -> promotedBefore.add(MirrorDocuments.name(info.ref())));
+        for (ObjectInfo info : objects) {
+            ObjectFacts facts = ObjectFacts.of(info);
+            if (order.link().equals(facts.promotedFrom())) {
+                promotedBefore.add(MirrorDocuments.name(info.ref()));
+                promotedTopics.add(facts.promotedTopic());
+            }
+        }
         Set<String> named = new LinkedHashSet<>();
         order.streams().forEach(name -> named.add(kafka ? ofTopic(name) : name));
 
@@ -147,7 +152,7 @@ final class ChosenMirrors {
     }
 
     boolean wasPromoted(String topic) {
-        return promotedBefore.contains(KafkaTopics.stream(topic));
+        return promotedTopics.contains(topic);
     }
 
     String link() {

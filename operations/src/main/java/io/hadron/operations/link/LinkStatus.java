@@ -45,6 +45,31 @@ public final class LinkStatus {
                         row.link(), _ -> deadline.begin(() -> differences(call, row)));
             }
         }
+        return collected(asked);
+    }
+
+    /**
+     * Names the records that promoted topics have got in Kafka since. Only an admin gets any.
+     *
+     * @param only a link; empty = all
+     */
+    public static List<String> strays(Call call, String only) {
+        Deadline deadline = Deadline.after(PATIENCE);
+        Map<String, Supplier<List<String>>> asked = new TreeMap<>();
+        for (String link : StrayRecords.links(call.admin())) {
+            if (only.isEmpty() || only.equals(link)) {
+                asked.put(
+                        link,
+                        deadline.begin(() ->
+                                StrayRecords.find(call.admin(), link).stream()
+                                        .map(StrayRecords::warning)
+                                        .toList()));
+            }
+        }
+        return collected(asked);
+    }
+
+    private static List<String> collected(Map<String, Supplier<List<String>>> asked) {
         List<String> warnings = new ArrayList<>();
         asked.forEach((link, answer) -> {
             try {

@@ -84,6 +84,7 @@ public final class Promotion {
 
     private Report<PromotionResult> run(Consumer<PromotionResult> confirm) {
         if (mirrors.isEmpty()) {
+            warnOfStrays();
             return Report.of(
                     result(true),
                     List.of(
@@ -218,7 +219,7 @@ public final class Promotion {
         if (fromKafka) {
             return List.of(
                     "Restart the clients of these topics with this cluster's address and credentials.",
-                    "The source still takes writes, and nothing copies them: withdraw its producers' rights.");
+                    "The source still takes writes, and nothing copies them: withdraw its producers' rights. hadron link status names such records.");
         }
         List<String> steps = new ArrayList<>();
         pipelines.stream()
@@ -256,6 +257,7 @@ public final class Promotion {
         try {
             if (fromKafka) {
                 new KafkaTopics(links(), order.link()).differences(chosen).forEach(this::warn);
+                warnOfStrays();
                 return;
             }
             SourceDifferences.of(chosen, links().source(order.link(), risks.reachableSources()))
@@ -266,6 +268,16 @@ public final class Promotion {
                 throw e;
             }
             warn("the source's objects are unknown: " + e.getMessage());
+        }
+    }
+
+    private void warnOfStrays() {
+        try {
+            if (fromKafka) {
+                StrayRecords.find(call.admin(), order.link()).forEach(each -> warn(each.warning()));
+            }
+        } catch (HadronException e) {
+            warn("the promoted topics were not compared: " + e.fault().message());
         }
     }
 

@@ -6,6 +6,7 @@ import io.hadron.client.admin.ObjectInfo;
 import io.hadron.operations.Json;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The facts that a node sends beside a document. Each exists only for some kinds of objects. */
@@ -27,6 +28,16 @@ public final class ObjectFacts {
     /** Returns the link of a promoted mirror; empty = none. */
     public String promotedFrom() {
         return facts.path("promotedFrom").asText();
+    }
+
+    /** Returns the topic of Kafka that a promoted stream has copied; empty = none. */
+    public String promotedTopic() {
+        return facts.path("promotedTopic").asText();
+    }
+
+    /** Returns the ends at which that topic was promoted, by partition; -1 = unknown. */
+    public List<Long> promotedEnds() {
+        return Json.texts(facts.path("promotedEnds")).stream().map(Long::valueOf).toList();
     }
 
     /** Returns the tag of the restore that made a stream; empty = none. */

@@ -207,7 +207,7 @@ class FindingsTest {
                                 .check(new Caller(broken, Duration.ZERO, ZoneOffset.UTC), "")
                                 .json())
                 .extracting(one -> one.kind() + " " + one.count())
-                .containsExactly("cannot-check 14");
+                .containsExactly("cannot-check 15");
     }
 
     @Test

@@ -97,6 +97,7 @@ final class MirrorCodec {
             out.setPromotedFrom(encode(origin));
         }
         state.promotedGroups().forEach(group -> out.addPromotedGroups(group.value()));
+        out.addAllPromotedEnds(state.promotedEnds());
         state.parts()
                 .forEach((partition, part) -> out.addParts(encode(part).setPartition(partition)));
         return out.build();
@@ -129,7 +130,8 @@ final class MirrorCodec {
                 state.getObstacle(),
                 parts,
                 state.hasPromotedFrom() ? decode(state.getPromotedFrom()) : null,
-                state.getPromotedGroupsList().stream().map(ObjectId::new).toList());
+                state.getPromotedGroupsList().stream().map(ObjectId::new).toList(),
+                state.getPromotedEndsList());
     }
 
     private static CrcMirrorPin encode(MirrorState.Pin pin) {

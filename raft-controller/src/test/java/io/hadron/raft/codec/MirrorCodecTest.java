@@ -69,6 +69,9 @@ class MirrorCodecTest {
         }
         MirrorSpec mirror = new MirrorSpec.Linked("l", NAME, true, "a..b");
         assertThat(MirrorCodec.decode(MirrorCodec.encode(mirror))).isEqualTo(mirror);
+        MirrorState promoted = MirrorState.promoted(mirror, List.of(), List.of(6L, -1L));
+        assertThat(MirrorCodec.decode(MirrorCodec.encode(promoted)).promotedEnds())
+                .containsExactly(6L, -1L);
     }
 
     @Test
@@ -133,7 +136,8 @@ class MirrorCodecTest {
                                 meta,
                                 NAME,
                                 StreamSpec.standard(),
-                                MirrorState.promoted(new MirrorSpec.Restored("t"), List.of(ID))),
+                                MirrorState.promoted(
+                                        new MirrorSpec.Restored("t"), List.of(ID), List.of(6L))),
                         new GroupInfo(
                                 meta, NAME, ID, GroupSpec.of(NAME.name()).withMirror(true)))) {
             StateEntry entry = new StateEntry.ObjectEntry(object);

@@ -325,6 +325,15 @@ final class SchemaAnswers {
         }
         return switch (stream.copy().promotedFrom()) {
             case null -> null;
+            case MirrorSpec.Linked source when source.fromKafka() ->
+                    new JsonText()
+                            .put("promotedFrom", source.link())
+                            .put("promotedTopic", source.sourceName())
+                            .putTexts(
+                                    "promotedEnds",
+                                    stream.copy().promotedEnds().stream()
+                                            .map(String::valueOf)
+                                            .toList());
             case MirrorSpec.Linked source -> new JsonText().put("promotedFrom", source.link());
             case MirrorSpec.Restored(String tag) -> new JsonText().put("restoredFrom", tag);
         };

@@ -11,6 +11,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.MirrorState;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -37,6 +38,7 @@ final class PromotionApplier {
     private final MetadataEditor editor;
     private final MirrorCommand.Promote command;
     private final SortedMap<QualifiedName, StreamInfo> mirrors = new TreeMap<>();
+    private final SortedMap<ObjectId, List<Long>> checkedEnds = new TreeMap<>();
     private final List<String> audited = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<AppliedChange> changed = new ArrayList<>();
@@ -104,6 +106,7 @@ final class PromotionApplier {
         } else if (checked.revision() != 0 && checked.revision() != stream.meta().revision()) {
             outdated(stream.ref() + " has changed since it was checked");
         } else if (mirrors.put(stream.name(), stream) == null) {
+            checkedEnds.put(stream.id(), checked.ends());
             audited.add(stream.name() + " (from " + origin.source() + ")" + ends(checked.ends()));
         }
     }
@@ -181,7 +184,8 @@ final class PromotionApplier {
                                 Objects.requireNonNull(mirror.spec().mirror()),
                                 Stream.<SchemaObject>concat(following.stream(), pipelines.stream())
                                         .map(SchemaObject::id)
-                                        .toList()));
+                                        .toList(),
+                                checkedEnds.getOrDefault(mirror.id(), List.of())));
         store(stream, new MetadataEvent.StreamChanged(stream));
         for (GroupInfo group : following) {
             GroupInfo local =
