@@ -62,6 +62,7 @@ class AllClientsTest {
         TRIALS.put("flink", scene -> FrameworkTrials.flink(scene, "5.0.0-2.2"));
         TRIALS.put("spark", scene -> FrameworkTrials.spark(scene, "4.2.1"));
         TRIALS.put("connect", scene -> ConnectTrials.connect(scene, KAFKA));
+        TRIALS.put("registry", scene -> new RegistryTrial(scene).run("3.3.3"));
         TRIALS.put("debezium", scene -> ConnectTrials.debezium(scene, "3.7.1.Final"));
     }
 
