@@ -27,7 +27,7 @@ export function DownloadMessages(props) {
       request=${{ method: 'GET', path: recordsRoute(stream), query: { ...query, count: PAGE } }}
       command=${['peek', stream, ...flags, '--count=1000000000', '-o', 'ndjson']}
       run=${download.bind(null, props)}
-      done=${(/** @type {number} */ saved) => `Downloaded ${plural(saved, 'message')}`}>
+      done=${(/** @type {string} */ saved) => `Downloaded ${saved}`}>
       <p>The NDJSON file has one whole message on each line. Open transactions are left out.</p>
       <p class="muted">
         Publish it with <code>hadron pub --ndjson</code>. For more than ${bytes(MOST_BYTES)}, use the command.
@@ -39,6 +39,7 @@ export function DownloadMessages(props) {
 async function download({ stream, filter, partitions }, progress, signal) {
   const parts = [];
   let saved = 0;
+  let undecoded = 0;
   let size = 0;
   for (const partition of filter.partition ? [filter.partition] : Array(partitions).keys()) {
     let cursor = '';
@@ -51,6 +52,7 @@ async function download({ stream, filter, partitions }, progress, signal) {
       const part = new Blob(messages.map((message) => `${JSON.stringify(message)}\n`));
       parts.push(part);
       saved += messages.length;
+      undecoded += Number(response.headers.get('Hadron-Undecoded'));
       size += part.size;
       if (size > MOST_BYTES) {
         throw new Error(`The file is larger than ${bytes(MOST_BYTES)}. Narrow the filter, or use the command.`);
@@ -63,5 +65,5 @@ async function download({ stream, filter, partitions }, progress, signal) {
     } while (cursor);
   }
   saveFile(`${stream.replace('/', '-')}.ndjson`, parts);
-  return saved;
+  return plural(saved, 'message') + (undecoded ? `; ${undecoded} more could not be decoded, and may match` : '');
 }

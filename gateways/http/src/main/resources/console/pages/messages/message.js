@@ -86,7 +86,7 @@ export function KeyOf({ message: { key, keyEncoding } }) {
 
 /** @param {{message: Contents, file: string}} props */
 export function ValueAndHeaders({ message, file }) {
-  const { value, valueEncoding, headers, headerOrder, keySchema, valueSchema } = message;
+  const { value, valueEncoding, headers, headerOrder, keySchema, valueSchema, stored } = message;
   return html`
     ${Object.entries({ key: keySchema, value: valueSchema }).map(([part, schema]) => schema?.error && html`
       <${Notice} tone="warning" title="The ${part} is not decoded">Schema ${schema.id}: ${schema.error}<//>`)}
@@ -94,5 +94,9 @@ export function ValueAndHeaders({ message, file }) {
       <span class="label">${valueSchema.format}, schema ${valueSchema.id}</span>`}>
       <${ValueView} value=${value} encoding=${valueEncoding} name=${file} />
     <//>
+    ${valueSchema?.format && stored && html`
+      <${Section} title="Stored bytes">
+        <${ValueView} title="Stored bytes" value=${stored.value} encoding=${stored.valueEncoding} name=${file} />
+      <//>`}
     <${Section} title="Headers"><${HeaderList} headers=${headers} headerOrder=${headerOrder} /><//>`;
 }

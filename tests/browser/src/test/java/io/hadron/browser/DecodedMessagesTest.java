@@ -34,6 +34,7 @@ class DecodedMessagesTest extends BrowserTest {
             assertThat(page.getByText("1 match")).containsText("1 could not be decoded");
             rows.click();
             assertThat(page.locator(".drawer")).containsText("avro, schema 1");
+            assertThat(byRole(AriaRole.REGION, "Stored bytes")).containsText("OsloT");
             byRole(AriaRole.BUTTON, "Publish again").click();
             page.locator("dialog [type=submit]").click();
             assertThat(page.locator("dialog")).hasCount(0);
