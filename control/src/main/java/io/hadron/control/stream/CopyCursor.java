@@ -43,6 +43,10 @@ final class CopyCursor {
     private final boolean takesDense;
     private final long until;
     private final CopiedIds ids;
+
+/** The end of a loss that the copy has heard of in an earlier channel. */
+private final long announcedEnd;
+
     private long cleanEnd;
     private long lostEnd;
     private long next;
@@ -64,7 +68,7 @@ final class CopyCursor {
         this.until = request.hasUntil() ? request.getUntil() : Long.MAX_VALUE;
         this.next = request.hasFrom() ? request.getFrom() : proof.end();
         this.cleanEnd = proof.cleanEnd();
-        this.lostEnd = next == 0 ? 0 : proof.lostEnd();
+        this.announcedEnd = next == 0 ? 0 : proof.lostEnd();
         if (next < 0 || next > proof.end()) {
             throw new IllegalArgumentException(
                     "offset " + next + " lies outside the copy, which ends at " + proof.end());
@@ -81,7 +85,6 @@ final class CopyCursor {
                 : partition.visible().readableEnd(next);
     }
 
-    /** A loss that the copy has recorded stays one, even if this leader has trimmed less. */
     boolean isInLoss() {
         return next < Math.max(lostEnd(), partition.visible().first());
     }
@@ -151,7 +154,13 @@ final class CopyCursor {
             } else if (batch.baseOffset() == at && end > batch.lastOffset()) {
                 batches.add(batch.payload().retain());
                 records += count;
-            } else {
+} else if (batch.baseOffset() < at && batch.lastOffset() < announcedEnd) {
+// The loss has taken the first offsets of this batch.
+end = ids.gapEnd(at, end);
+batches.add(ids.attach(new HeapPayload(CopiedBatches.gap(at, end, 0))));
+at = end;
+break;
+} else {
                 break;
             }
             at = end;
@@ -252,8 +261,9 @@ final class CopyCursor {
         return upheld(own, own);
     }
 
-    private long lostEnd() {
-        return upheld(lostEnd, ownCopy().lostEnd());
+/** A loss that the copy has recorded stays one, even if this leader has trimmed less. But a recovery, or a promotion anywhere up the chain, may have given its offsets to new records. Then only the log tells. */
+private long lostEnd() {
+        return partition.visible().mayHaveLost() ? lostEnd : Math.max(lostEnd, announcedEnd);
     }
 
     /**

@@ -16,7 +16,10 @@ import io.hadron.proto.batch.Origins;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The copy of a dense stream proves its continuity without any term start. */
 class DenseCopyTest {
@@ -173,8 +176,45 @@ class DenseCopyTest {
         assertThat(third.leader().imports().proof().lostEnd()).isEqualTo(1);
     }
 
-    @Test
-    void aCopyThatWouldDropTheLineageIsRefused() {
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void aPromotionEndsAnAnnouncedLossAlongAChain(boolean dense) {
+Supplier<Trio> mirrors = dense ? Trio::denseMirror : Trio::mirror;
+Trio first = mirrors.get();
+Trio second = mirrors.get();
+Trio third = mirrors.get();
+TrioCopy.append(first, new Landmark(ControlBatch.LOST, 100, 0).at(0, 0), dense ? lineage(0) : ByteString.EMPTY);
+copy(first, second);
+copy(second, third);
+first.promote();
+long offset = new TrioClient(first).publish("a=1");
+
+copy(first, second);
+copy(second, third);
+
+assertThat(new TrioClient(third).records(1)).containsExactly(offset + " a=1");
+assertThat(origins(third)).isEqualTo(origins(first));
+}
+
+@Test
+void aCopyLeavesALossInsideABatchThatItsNewSourceStillHas() {
+Trio third = Trio.denseMirror();
+client.publish("a=1", "b=1");
+copy(source, mirror);
+client.publish("c=1");
+trim(source, 3);
+new TrioCopy(source, after(third)).firstBatchInto(third);
+mirror.promote();
+reader.publish("d=1");
+
+assertThat(copy(mirror, third)).isEqualTo("proven");
+
+assertThat(new TrioClient(third).records(1)).containsExactly("2 d=1");
+assertThat(third.leader().firstOffset()).isLessThanOrEqualTo(2);
+}
+
+@Test
+void aCopyThatWouldDropTheLineageIsRefused() {
         client.publish("a=1");
         ByteBuffer gap = CopiedBatches.gap(0, 1, 0);
 

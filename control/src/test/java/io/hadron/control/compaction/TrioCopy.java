@@ -11,6 +11,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.CopyChannel;
 import io.hadron.control.stream.CopyWindow;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.CopiedBatches;
 import io.hadron.proto.wire.CopyOpenRequest;
 import io.hadron.proto.wire.CopyOpened;
@@ -67,7 +68,14 @@ final class TrioCopy implements Feed<CopyOpened, CopyPush> {
         return result;
     }
 
-    /** Returns "end N", the name of an error, or nothing while the commit is missing. */
+/** Plays an attempt that breaks after one batch. */
+void firstBatchInto(Trio mirror) {
+channel.close();
+ByteBuffer part = parts.getFirst();
+assertThat(append(mirror, part.slice(0, BatchView.of(part, 0).sizeBytes()), lineages.getFirst())).startsWith("end");
+}
+
+/** Returns "end N", the name of an error, or nothing while the commit is missing. */
     static String append(Trio mirror, ByteBuffer batches) {
         return append(mirror, batches, ByteString.EMPTY);
     }
