@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A spaced log takes its origins from its batches. A dense log takes them from its own marks,
  * and from the {@link Lineage} beside the batches. Only a dense log has the key "l", with its clean
- * end.
+ * end and its start.
  */
 public final class OriginIndex {
     private static final byte PREFIX = 'o';
@@ -40,6 +40,8 @@ public final class OriginIndex {
 
     private long cleanEnd = NO_LINEAGE;
     private long storedCleanEnd = NO_LINEAGE;
+    private long start;
+    private long storedStart;
     private boolean changed;
 
     /** The last run in its encoded form, which nearly every push needs. */
@@ -68,11 +70,18 @@ public final class OriginIndex {
         stored = new Origins(runs);
         set(stored.below(end));
         byte[] clean = state.get(CLEAN_END);
-        if (clean != null && clean.length != Long.BYTES) {
+        if (clean != null && clean.length != 2 * Long.BYTES) {
             throw new IllegalArgumentException("the stored clean end is malformed");
         }
         cleanEnd = clean == null ? NO_LINEAGE : ByteBuffer.wrap(clean).getLong();
         storedCleanEnd = cleanEnd;
+        start = clean == null ? 0 : ByteBuffer.wrap(clean).getLong(Long.BYTES);
+        storedStart = start;
+    }
+
+    /** The first offset of the source when this copy began. It may lie beyond the log's end. */
+    public long start() {
+        return start;
     }
 
     Origins origins() {
@@ -92,12 +101,14 @@ public final class OriginIndex {
 
     /** Returns the lineage of these offsets, or null for a spaced log. */
     public @Nullable Lineage lineage(long from, long end) {
-        return hasLineage() ? new Lineage(cleanEnd, origins.between(from, end)) : null;
+        return hasLineage() ? new Lineage(cleanEnd, origins.between(from, end), start) : null;
     }
 
     /** As {@link #lineage}, but null if a replica with all earlier offsets would learn nothing. */
     @Nullable Lineage news(long from, long end) {
-        return hasLineage() && origins.runAt(end - 1).offset() >= from ? lineage(from, end) : null;
+        return hasLineage() && Math.max(start, origins.runAt(end - 1).offset()) >= from
+                ? lineage(from, end)
+                : null;
     }
 
     /**
@@ -106,6 +117,10 @@ public final class OriginIndex {
     public void extend(Lineage lineage, long from, long end) {
         if (from == 0 || !hasLineage()) {
             cleanEnd = lineage.cleanEnd();
+            start = lineage.start();
+        } else {
+            // Another source may have new records at the offsets that the first one had deleted.
+            start = Math.min(start, Math.max(from, lineage.start()));
         }
         Origins next = origins.continued(lineage.origins(), from, end);
         if (!next.equals(origins)) {
@@ -119,7 +134,10 @@ public final class OriginIndex {
      */
     void marked(long offset, long origin) {
         extend(
-                new Lineage(0, new Origins(List.of(new Run(offset, origin, offset)))),
+                new Lineage(
+                        0,
+                        new Origins(List.of(new Run(offset, origin, offset))),
+                        offset == 0 ? 0 : start),
                 offset,
                 offset + 1);
     }
@@ -136,13 +154,17 @@ public final class OriginIndex {
         if (changed) {
             store();
         }
-        if (cleanEnd != storedCleanEnd) {
+        if (cleanEnd != storedCleanEnd || start != storedStart) {
+            storedStart = start;
             storedCleanEnd = cleanEnd;
             shard.write(
                     new StoreOp.PutState(
                             group,
                             CLEAN_END,
-                            ByteBuffer.allocate(Long.BYTES).putLong(cleanEnd).array()));
+                            ByteBuffer.allocate(2 * Long.BYTES)
+                                    .putLong(cleanEnd)
+                                    .putLong(start)
+                                    .array()));
         }
     }
 

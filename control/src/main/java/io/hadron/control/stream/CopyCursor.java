@@ -44,8 +44,8 @@ final class CopyCursor {
     private final long until;
     private final CopiedIds ids;
 
-/** The end of a loss that the copy has heard of in an earlier channel. */
-private final long announcedEnd;
+    /** The end of a loss that the copy has heard of in an earlier channel. */
+    private final long announcedEnd;
 
     private long cleanEnd;
     private long lostEnd;
@@ -76,7 +76,18 @@ private final long announcedEnd;
     }
 
     boolean hasMore() {
-        return next < Math.min(until, isInLoss() ? partition.log().committedEnd() : readableEnd());
+        return !awaitsStart()
+                && next
+                        < Math.min(
+                                until, isInLoss() ? partition.log().committedEnd() : readableEnd());
+    }
+
+    /** A new mirror would keep the first offset of a source that has not reached its own yet. */
+    private boolean awaitsStart() {
+        return next == 0
+                && until == Long.MAX_VALUE
+                && partition.log().isMirrorTerm()
+                && partition.log().committedEnd() < partition.log().originIndex().start();
     }
 
     private long readableEnd() {
@@ -154,13 +165,13 @@ private final long announcedEnd;
             } else if (batch.baseOffset() == at && end > batch.lastOffset()) {
                 batches.add(batch.payload().retain());
                 records += count;
-} else if (batch.baseOffset() < at && batch.lastOffset() < announcedEnd) {
-// The loss has taken the first offsets of this batch.
-end = ids.gapEnd(at, end);
-batches.add(ids.attach(new HeapPayload(CopiedBatches.gap(at, end, 0))));
-at = end;
-break;
-} else {
+            } else if (batch.baseOffset() < at && batch.lastOffset() < announcedEnd) {
+                // The loss has taken the first offsets of this batch.
+                end = ids.gapEnd(at, end);
+                batches.add(ids.attach(new HeapPayload(CopiedBatches.gap(at, end, 0))));
+                at = end;
+                break;
+            } else {
                 break;
             }
             at = end;
@@ -195,7 +206,12 @@ break;
                 .setCommonMark(commonMark())
                 .setPurgeMark(marks().purge())
                 .setTerm(partition.log().term())
-                .setLineage(Lineage.encode(isDense() ? new Lineage(cleanEnd, step.origins) : null))
+                .setLineage(
+                        Lineage.encode(
+                                isDense()
+                                        ? new Lineage(
+                                                cleanEnd, step.origins, partition.firstOffset())
+                                        : null))
                 .setNeverWritten(
                         partition.log().committedEnd() == 0
                                 && partition.log().originIndex().hasLineage())
@@ -261,8 +277,12 @@ break;
         return upheld(own, own);
     }
 
-/** A loss that the copy has recorded stays one, even if this leader has trimmed less. But a recovery, or a promotion anywhere up the chain, may have given its offsets to new records. Then only the log tells. */
-private long lostEnd() {
+    /**
+     * A loss that the copy has recorded stays one, even if this leader has trimmed less. But a
+     * recovery, or a promotion anywhere up the chain, may have given its offsets to new records.
+     * Then only the log tells.
+     */
+    private long lostEnd() {
         return partition.visible().mayHaveLost() ? lostEnd : Math.max(lostEnd, announcedEnd);
     }
 

@@ -83,6 +83,11 @@ final class CopyTables {
         return uncommitted.isEmpty() ? committed : uncommitted.getLast().proof;
     }
 
+    /** The first offset of a dense copy. It hides no record from after a promotion. */
+    long start() {
+        return Math.min(log.originIndex().start(), newest().end());
+    }
+
     /** Returns the proof at the log's end. Damaged batches before that end leave no evidence. */
     Continuity proofAt(long end) {
         Continuity known = newest();

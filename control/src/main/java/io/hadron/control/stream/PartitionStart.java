@@ -57,7 +57,15 @@ public final class PartitionStart {
     /** Returns the start, but at most the committed end; 0 = nothing was deleted on request. */
     public long offset() {
         return Math.min(
-                partition.isServing() ? committed : stored(), partition.log().committedEnd());
+                Math.max(copied(), partition.isServing() ? committed : stored()),
+                partition.log().committedEnd());
+    }
+
+    /** A copy stores the start of its source with its first batch, before the metadata have it. */
+    private long copied() {
+        CopyTables copy =
+                partition.log().originIndex().start() == 0 ? null : partition.tables().copy();
+        return copy == null ? 0 : copy.start();
     }
 
     /** Returns the start of a leader. It lies beyond the end of a log that has lost records. */

@@ -176,45 +176,49 @@ class DenseCopyTest {
         assertThat(third.leader().imports().proof().lostEnd()).isEqualTo(1);
     }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void aPromotionEndsAnAnnouncedLossAlongAChain(boolean dense) {
-Supplier<Trio> mirrors = dense ? Trio::denseMirror : Trio::mirror;
-Trio first = mirrors.get();
-Trio second = mirrors.get();
-Trio third = mirrors.get();
-TrioCopy.append(first, new Landmark(ControlBatch.LOST, 100, 0).at(0, 0), dense ? lineage(0) : ByteString.EMPTY);
-copy(first, second);
-copy(second, third);
-first.promote();
-long offset = new TrioClient(first).publish("a=1");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPromotionEndsAnAnnouncedLossAlongAChain(boolean dense) {
+        Supplier<Trio> mirrors = dense ? Trio::denseMirror : Trio::mirror;
+        Trio first = mirrors.get();
+        Trio second = mirrors.get();
+        Trio third = mirrors.get();
+        TrioCopy.append(
+                first,
+                new Landmark(ControlBatch.LOST, 100, 0).at(0, 0),
+                dense ? lineage(0) : ByteString.EMPTY);
+        copy(first, second);
+        copy(second, third);
+        first.promote();
+        long offset = new TrioClient(first).publish("a=1");
 
-copy(first, second);
-copy(second, third);
+        copy(first, second);
+        copy(second, third);
 
-assertThat(new TrioClient(third).records(1)).containsExactly(offset + " a=1");
-assertThat(origins(third)).isEqualTo(origins(first));
-}
+        assertThat(new TrioClient(third).records(1)).containsExactly(offset + " a=1");
+        assertThat(origins(third)).isEqualTo(origins(first));
+    }
 
-@Test
-void aCopyLeavesALossInsideABatchThatItsNewSourceStillHas() {
-Trio third = Trio.denseMirror();
-client.publish("a=1", "b=1");
-copy(source, mirror);
-client.publish("c=1");
-trim(source, 3);
-new TrioCopy(source, after(third)).firstBatchInto(third);
-mirror.promote();
-reader.publish("d=1");
+    @Test
+    void aCopyLeavesALossInsideABatchThatItsNewSourceStillHas() {
+        Trio third = Trio.denseMirror();
+        client.publish("a=1", "b=1");
+        copy(source, mirror);
+        client.publish("c=1");
+        trim(source, 3);
+        new TrioCopy(source, after(third)).firstBatchInto(third);
+        mirror.promote();
+        reader.publish("d=1");
 
-assertThat(copy(mirror, third)).isEqualTo("proven");
+        assertThat(copy(mirror, third)).isEqualTo("proven");
 
-assertThat(new TrioClient(third).records(1)).containsExactly("2 d=1");
-assertThat(third.leader().firstOffset()).isLessThanOrEqualTo(2);
-}
+        assertThat(new TrioClient(third).records(1)).containsExactly("2 d=1");
+        third.cutPower(List.of(2, 1, 3));
+        assertThat(third.leader().firstOffset()).isLessThanOrEqualTo(2);
+    }
 
-@Test
-void aCopyThatWouldDropTheLineageIsRefused() {
+    @Test
+    void aCopyThatWouldDropTheLineageIsRefused() {
         client.publish("a=1");
         ByteBuffer gap = CopiedBatches.gap(0, 1, 0);
 
@@ -237,5 +241,43 @@ void aCopyThatWouldDropTheLineageIsRefused() {
 
     private boolean isNeverWritten(Trio trio) {
         return new TrioCopy(trio, after(mirror)).headers.getFirst().getNeverWritten();
+    }
+
+    @Test
+    void theStartOfACopySurvivesABrokenFirstAttemptAndReachesItsOwnCopies() {
+        Trio third = Trio.denseMirror();
+        client.publish("a=1", "b=1");
+        client.publish("c=1", "d=1");
+        source.start = 3;
+        source.lead(1);
+
+        new TrioCopy(source, after(mirror)).firstBatchInto(mirror);
+        copy(mirror, third);
+        mirror.refill(3);
+        mirror.cutPower(List.of(3, 1, 2));
+        copy(source, mirror);
+        source.start = 4;
+        source.lead(1);
+        client.publish("f=1");
+        copy(source, mirror);
+        copy(mirror, third);
+        mirror.promote();
+
+        assertThat(source.leader().firstOffset()).isEqualTo(4);
+        assertThat(mirror.leader().firstOffset()).isEqualTo(3);
+        assertThat(third.leader().firstOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void aStartThatACopyHasNotReachedHidesNoRecordAfterItsPromotion() {
+        client.publish("a=1", "b=1", "c=1");
+        trim(source, 3);
+        new TrioCopy(source, after(mirror)).firstBatchInto(mirror);
+        mirror.promote();
+
+        long offset = reader.publish("d=1");
+        mirror.cutPower(List.of(2, 1, 3));
+
+        assertThat(mirror.leader().firstOffset()).isEqualTo(offset);
     }
 }

@@ -105,6 +105,9 @@ public final class Trio {
     /** Selects the messages that get lost, by their receiver. */
     BiPredicate<Integer, PeerMessage> loses = (_, _) -> false;
 
+    /** The offset below which the metadata have deleted the records. */
+    long start;
+
     private StreamSpec spec;
     private ReplicaSet established = ReplicaSet.NONE;
     private long nowMs = 1_700_000_000_000L;
@@ -298,7 +301,7 @@ public final class Trio {
                         new Class<?>[] {MetadataView.class},
                         (_, method, arguments) ->
                                 switch (method.getName()) {
-                                    case "controlGroup" -> group();
+                                    case "controlGroup" -> group().withStart(start);
                                     case "stream" -> spec.isMirror() ? stream() : null;
                                     default -> method.invoke(empty, arguments);
                                 });
@@ -377,6 +380,19 @@ public final class Trio {
         kill(id);
         disks.get(id - 1).wipe();
         restart(id, leader);
+    }
+
+    /** Loses all other nodes with their disks, and goes on with the log of this one. */
+    void recover(int id) {
+        for (int other : List.copyOf(up.keySet())) {
+            if (other != id) {
+                kill(other);
+                disks.get(other - 1).wipe();
+            }
+        }
+        members = ReplicaSet.of(new NodeId(id));
+        established = members;
+        lead(id);
     }
 
     void lead(int id) {

@@ -68,14 +68,19 @@ final class TrioCopy implements Feed<CopyOpened, CopyPush> {
         return result;
     }
 
-/** Plays an attempt that breaks after one batch. */
-void firstBatchInto(Trio mirror) {
-channel.close();
-ByteBuffer part = parts.getFirst();
-assertThat(append(mirror, part.slice(0, BatchView.of(part, 0).sizeBytes()), lineages.getFirst())).startsWith("end");
-}
+    /** Plays an attempt that breaks after one batch. */
+    void firstBatchInto(Trio mirror) {
+        channel.close();
+        ByteBuffer part = parts.getFirst();
+        assertThat(
+                        append(
+                                mirror,
+                                part.slice(0, BatchView.of(part, 0).sizeBytes()),
+                                lineages.getFirst()))
+                .startsWith("end");
+    }
 
-/** Returns "end N", the name of an error, or nothing while the commit is missing. */
+    /** Returns "end N", the name of an error, or nothing while the commit is missing. */
     static String append(Trio mirror, ByteBuffer batches) {
         return append(mirror, batches, ByteString.EMPTY);
     }

@@ -12,32 +12,40 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cleanEnd see {@link Continuity#cleanEnd}; counts only with the batch at offset 0
  * @param origins those of the batches. Offsets before the first run continue the log's last origin
+ * @param start the source's first offset. A copy takes it with the batch at offset 0, and never
+ *     raises it
  */
-public record Lineage(long cleanEnd, Origins origins) {
+public record Lineage(long cleanEnd, Origins origins, long start) {
 
     private static final byte FORMAT = 1;
-    private static final int HEAD_BYTES = 1 + Long.BYTES;
+    private static final int HEAD_BYTES = 1 + 2 * Long.BYTES;
 
     public Lineage {
-        if (cleanEnd < 0) {
-            throw new IllegalArgumentException("the clean end of a lineage is negative");
+        if (cleanEnd < 0 || start < 0) {
+            throw new IllegalArgumentException("an offset of a lineage is negative");
         }
+    }
+
+    /** A lineage that hides no record. */
+    public Lineage(long cleanEnd, Origins origins) {
+        this(cleanEnd, origins, 0);
     }
 
     /** Returns the lineage of one of the batches. A landmark names its origin itself. */
     public Lineage of(BatchView batch) {
         Origins.Run run = OriginHeader.read(batch);
-        return run == null ? this : new Lineage(cleanEnd, new Origins(List.of(run)));
+        return run == null ? this : new Lineage(cleanEnd, new Origins(List.of(run)), start);
     }
 
-    /** Returns {format int8, cleanEnd int64, origins}, or no bytes for null. */
+    /** Returns {format int8, cleanEnd int64, start int64, origins}, or no bytes for null. */
     public static ByteString encode(@Nullable Lineage lineage) {
         if (lineage == null) {
             return ByteString.EMPTY;
         }
         byte[] runs = lineage.origins.encode();
         ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + runs.length);
-        return ByteString.copyFrom(out.put(FORMAT).putLong(lineage.cleanEnd).put(runs).flip());
+        return ByteString.copyFrom(
+                out.put(FORMAT).putLong(lineage.cleanEnd).putLong(lineage.start).put(runs).flip());
     }
 
     /**
@@ -68,6 +76,8 @@ public record Lineage(long cleanEnd, Origins origins) {
         if (in.remaining() < HEAD_BYTES || in.get() != FORMAT) {
             throw new IllegalArgumentException("a lineage has an unknown format");
         }
-        return new Lineage(in.getLong(), Origins.decode(in));
+        long cleanEnd = in.getLong();
+        long start = in.getLong();
+        return new Lineage(cleanEnd, Origins.decode(in), start);
     }
 }

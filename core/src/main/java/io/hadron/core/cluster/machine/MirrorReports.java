@@ -195,8 +195,8 @@ final class MirrorReports {
             }
             pin = source.pin();
             spec = spec.withMaxRecordSize(source.maxRecordSize());
-if (state.featureLevel() >= FeatureLevel.FROM_KAFKA) {
-followKind(source.dense());
+            if (state.featureLevel() >= FeatureLevel.FROM_KAFKA) {
+                followKind(source.dense());
             }
             if (source.partitions() > spec.partitions()) {
                 String refusal =
@@ -214,16 +214,19 @@ followKind(source.dense());
             }
         }
 
-/** A dense source gives a spaced mirror no batch, so only an earlier source can have filled it. The pin goes with that source, but a part stays. */
-private void followKind(boolean dense) {
-if (!dense) {
-parts.putIfAbsent(0, Part.NONE);
-} else if (before.copy().epoch() == 0 || parts.isEmpty()) {
-spec = spec.withOffsets(OffsetKind.DENSE);
-}
-}
+        /**
+         * A dense source gives a spaced mirror no batch, so only an earlier source can have filled
+         * it. The pin goes with that source, but a part stays.
+         */
+        private void followKind(boolean dense) {
+            if (!dense) {
+                parts.putIfAbsent(0, Part.NONE);
+            } else if (before.copy().epoch() == 0 || parts.isEmpty()) {
+                spec = spec.withOffsets(OffsetKind.DENSE);
+            }
+        }
 
-private void stop(int partition, MirrorState.Stop stop) {
+        private void stop(int partition, MirrorState.Stop stop) {
             Part part = part(partition);
             if (part != null && part.stop() == null) {
                 parts.put(partition, part.withStop(stop));

@@ -68,7 +68,11 @@ class MirrorMetadataTest {
         var heap = new TreeMap<>(Map.of(NodeProfile.HEAP, Long.toString(128L << 20)));
         var profile =
                 new NodeProfile(
-                        "host:7400", "", "", heap, new NodeVersions("", FeatureLevel.FROM_KAFKA, 1));
+                        "host:7400",
+                        "",
+                        "",
+                        heap,
+                        new NodeVersions("", FeatureLevel.FROM_KAFKA, 1));
         run(
                 new MetadataCommand.NodeStarted(
                         Wishes.CLUSTER, Wishes.NODE, profile, Wishes.STORE, 1, 1, 1));
@@ -124,22 +128,22 @@ class MirrorMetadataTest {
         assertThat(stream("prices")).isEqualTo(grown);
     }
 
-@Test
-void onlyAMirrorThatNoSpacedSourceCanHaveFilledTurnsDense() {
-run(new MetadataCommand.RaiseLevel(Wishes.CLUSTER, FeatureLevel.FROM_KAFKA, 1));
-report(pinned("orders", 1));
+    @Test
+    void onlyAMirrorThatNoSpacedSourceCanHaveFilledTurnsDense() {
+        run(new MetadataCommand.RaiseLevel(Wishes.CLUSTER, FeatureLevel.FROM_KAFKA, 1));
+        report(pinned("orders", 1));
 
-for (String name : List.of("orders", "letters")) {
-assertThat(apply(mirror(name, "other"))).isEmpty();
-report(new Pinned(stream(name).id(), 1, SOURCE, 1, SIZE).withDense(true));
-}
+        for (String name : List.of("orders", "letters")) {
+            assertThat(apply(mirror(name, "other"))).isEmpty();
+            report(new Pinned(stream(name).id(), 1, SOURCE, 1, SIZE).withDense(true));
+        }
 
-assertThat(stream("orders").spec().isDense()).isFalse();
-assertThat(stream("letters").spec().isDense()).isTrue();
-}
+        assertThat(stream("orders").spec().isDense()).isFalse();
+        assertThat(stream("letters").spec().isDense()).isTrue();
+    }
 
-@Test
-void aQuotaHoldsBackOnlyTheMirrorThatExceedsIt() {
+    @Test
+    void aQuotaHoldsBackOnlyTheMirrorThatExceedsIt() {
         apply(
                 new DesiredObject(
                         NamespaceName.DEFAULT.value(),
