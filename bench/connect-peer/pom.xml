@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Kafka Connect, for `hadron bench workers`. It is no module of the build, so its jars are fetched only for that command. -->
+  <!-- Kafka Connect, for `hadron bench workers` and `kafka-link`. It is no module of the build, so its jars are fetched only for them. -->
   <groupId>io.hadron</groupId>
   <artifactId>hadron-bench-connect-peer</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -20,6 +20,11 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-mirror</artifactId>
       <version>${kafka.version}</version>
     </dependency>
     <dependency>

@@ -5,6 +5,7 @@ import io.hadron.bench.compare.CompactionCommand;
 import io.hadron.bench.compare.CompareCommand;
 import io.hadron.bench.compare.CopiesCommand;
 import io.hadron.bench.compare.HttpCommand;
+import io.hadron.bench.compare.KafkaLinkCommand;
 import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.compare.WorkersCommand;
 import io.hadron.bench.cost.CostCommand;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Command;
             HttpCommand.class,
             CompactionCommand.class,
             CopiesCommand.class,
+            KafkaLinkCommand.class,
             WorkersCommand.class,
             ScaleCommand.class,
             WaitingCommand.class,

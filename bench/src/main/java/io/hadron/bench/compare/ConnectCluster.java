@@ -3,10 +3,6 @@ package io.hadron.bench.compare;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hadron.launch.LocalPorts;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -24,7 +20,7 @@ final class ConnectCluster implements AutoCloseable {
     private final Path libraries;
     private final Broker kafka;
     private final Child tail;
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final ConnectApi api = new ConnectApi();
     private final LinkedHashMap<String, Child> workers = new LinkedHashMap<>();
 
     ConnectCluster(Path home, Path dir) {
@@ -121,24 +117,8 @@ final class ConnectCluster implements AutoCloseable {
         throw tail.failed("got no records");
     }
 
-    /** Repeats the request, since Connect refuses requests while it starts or rebalances. */
     private String call(String method, String path, String body) throws IOException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://" + workers.lastEntry().getKey() + path))
-                        .header("Content-Type", "application/json")
-                        .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .build();
-        for (int attempt = 0; ; attempt++) {
-            HttpResponse<String> answer =
-                    http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
-            if (answer.statusCode() < 300) {
-                return answer.body();
-            }
-            if (attempt == 600) {
-                throw new IOException(method + " " + path + ": " + answer.body());
-            }
-            Pause.ms(100);
-        }
+        return api.call(workers.lastEntry().getKey(), method, path, body);
     }
 
     @Override
@@ -146,6 +126,6 @@ final class ConnectCluster implements AutoCloseable {
         tail.kill();
         workers.values().forEach(Child::kill);
         kafka.close();
-        http.close();
+        api.close();
     }
 }
