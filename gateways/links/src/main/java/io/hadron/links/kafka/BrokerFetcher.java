@@ -1,5 +1,6 @@
 package io.hadron.links.kafka;
 
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import io.hadron.links.kafka.FetchTurns.Turn;
 import io.hadron.links.kafka.KafkaLayout.Partition;
 import java.util.ArrayList;
@@ -129,7 +130,7 @@ public final class BrokerFetcher {
                     .forEach(data ->
                             found.put(new TopicPartition(key, data.partitionIndex()), data));
         }
-        long bytesBefore = 0;
+        boolean allIdle = true;
         for (KafkaCursor cursor : turn.cursors()) {
             Partition at = cursor.partition;
             // A throttled answer has no partitions.
@@ -139,8 +140,9 @@ public final class BrokerFetcher {
                                     ? new TopicPartition(at.topicId().toString(), at.index())
                                     : at.key());
             if (data != null) {
-                boolean first = bytesBefore == 0;
-                bytesBefore += FetchResponse.recordsSize(data);
+                boolean first = allIdle;
+// A read from tiered storage takes room even if it brings nothing.
+allIdle &= data.errorCode() == 0 && cursor.fetchOffset() >= data.lastStableOffset() && FetchResponse.recordsSize(data) == 0;
                 advance(cursor, () -> cursor.fetched(data, first, FetchTurns.nowMs()));
             }
         }
@@ -154,8 +156,8 @@ public final class BrokerFetcher {
         public void run() {
             try {
                 for (Turn turn = turns.next(); turn != null; turn = turns.next()) {
-                    large.close(this);
-                    large.open(this);
+                    // A fetch finds room only after the last large answer is stored.
+if (turn.kind() == FetchTurns.Kind.FETCH) { large.close(this); large.open(this); }
                     take(turn);
                 }
             } catch (InterruptedException e) {
@@ -169,11 +171,7 @@ public final class BrokerFetcher {
         private void take(Turn turn) {
             tooLarge = false;
             try {
-                if (turn.cursors().getFirst().isChecked()) {
-                    fetch(turn);
-                } else {
-                    check(turn.cursors());
-                }
+                switch (turn.kind()) { case CHECK -> check(turn.cursors()); case FETCH -> fetch(turn); case ENDS -> askEnds(turn.cursors()); }
             } catch (RuntimeException | Error e) {
                 disconnect();
                 if (tooLarge && turn.cursors().size() > 1) {
@@ -193,8 +191,8 @@ public final class BrokerFetcher {
         /** Finds the partition whose batch is too large, so that the others go on. */
         private void halve(Turn turn) {
             int count = turn.cursors().size();
-            take(new Turn(turn.cursors().subList(0, count / 2), turn.bytes() / 2, 0));
-            take(new Turn(turn.cursors().subList(count / 2, count), turn.bytes() / 2, 0));
+            take(new Turn(turn.kind(), turn.cursors().subList(0, count / 2), turn.bytes() / 2, 0));
+            take(new Turn(turn.kind(), turn.cursors().subList(count / 2, count), turn.bytes() / 2, 0));
         }
 
         private void check(List<KafkaCursor> cursors) {
@@ -213,7 +211,11 @@ public final class BrokerFetcher {
             }
         }
 
-        private void fetch(Turn turn) {
+        private void askEnds(List<KafkaCursor> cursors) {
+var ends = LogQuestions.offsets(line(), cursors.stream().map(cursor -> cursor.partition).toList(), ListOffsetsRequest.LATEST_TIMESTAMP);
+for (KafkaCursor cursor : cursors) { advance(cursor, () -> cursor.endsAt(LogQuestions.offset(ends, cursor.partition), FetchTurns.nowMs())); } }
+
+private void fetch(Turn turn) {
             BrokerLine open = line();
             SourceApi<FetchResponseData> api = versions(turn);
             FetchResponseData answer =

@@ -155,7 +155,7 @@ public final class KafkaCursor {
     /**
      * Takes the answer to a fetch.
      *
-     * @param first whether no earlier partition of the request got bytes. Only then must Kafka send
+     * @param first whether no earlier partition of the request had records. Only then must Kafka send
      *     a batch of any size
      */
     @Nullable Step fetched(PartitionData data, boolean first, long nowMs) {
@@ -241,7 +241,9 @@ public final class KafkaCursor {
         }
     }
 
-    private KafkaStretch stretch() {
+    @Nullable Step endsAt(long highWatermark, long nowMs) { return opened ? pass(stretch(), logStart, highWatermark, nowMs) : null; }
+
+private KafkaStretch stretch() {
         return new KafkaStretch(position, origins, System.currentTimeMillis());
     }
 

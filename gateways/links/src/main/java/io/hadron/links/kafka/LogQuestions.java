@@ -97,7 +97,7 @@ final class LogQuestions {
                 epoch.endOffset());
     }
 
-    private static long offset(
+    static long offset(
             Map<TopicPartition, ListOffsetsPartitionResponse> all, Partition partition) {
         ListOffsetsPartitionResponse found =
                 all.getOrDefault(partition.key(), new ListOffsetsPartitionResponse());

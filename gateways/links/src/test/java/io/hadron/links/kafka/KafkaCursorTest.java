@@ -187,7 +187,7 @@ class KafkaCursorTest {
     }
 
     @Test
-    void aPartitionThatCannotCommitLeavesTheWindowToOthers() throws InterruptedException {
+    void uncommittedBytesHoldBackTheirPartitionAndThenAllFetches() throws InterruptedException {
         FetchTurns turns = new FetchTurns();
         List<KafkaCursor> cursors = List.of(copy.attempt(0), copy.attempt(1));
         for (KafkaCursor each : cursors) {
@@ -199,6 +199,8 @@ class KafkaCursorTest {
                 .containsExactly(cursors.getLast());
         commit.run();
         assertThat(Objects.requireNonNull(turns.next()).cursors()).isEqualTo(cursors.reversed());
+turns.hold(cursors.getLast(), 4096);
+assertThat(Objects.requireNonNull(turns.next()).kind()).isEqualTo(FetchTurns.Kind.ENDS);
     }
 
     @Test
