@@ -117,6 +117,14 @@ record KafkaLook(KafkaLinkSource connection, KafkaLayout layout) implements Sour
                             + " partitions, and a stream at most "
                             + StreamSpec.MAX_PARTITIONS);
         }
+        if (pin != null && pin.streamId() != sight.streamId()) {
+            return new Barred(
+                    CopyState.SOURCE_GONE,
+                    "Kafka's topic "
+                            + mirror.source()
+                            + " was deleted"
+                            + (sight.streamId() == 0 ? "" : ", and created anew"));
+        }
         return sight.judge(pin, mirror.source(), partition);
     }
 
@@ -168,12 +176,13 @@ record KafkaLook(KafkaLinkSource connection, KafkaLayout layout) implements Sour
         KafkaLook after = new KafkaLook(connection, round.after());
         return led ->
                 new SourceProgress(
-                        after.reading(led, round.problems().get(led.sourceName())),
+                        after.reading(led, round),
                         round.offsets().getOrDefault(led.sourceName(), List.of()));
     }
 
     /** Offsets mean the mirror's records only if the proven leaders still lead after their read. */
-    private ProgressReading reading(LedMirror led, @Nullable String problem) {
+    private ProgressReading reading(LedMirror led, KafkaGroupReader.Round round) {
+        String problem = round.problems().get(led.sourceName());
         Mirror mirror = Objects.requireNonNull(Mirror.of(led.stream()));
         List<Partition> same = sight(mirror).fits(mirror.pin()) ? partitions(mirror) : List.of();
         return new ProgressReading(
@@ -191,7 +200,9 @@ record KafkaLook(KafkaLinkSource connection, KafkaLayout layout) implements Sour
                                         0,
                                         HadronException.of(
                                                 Fault.of(ErrorCode.UNAVAILABLE, problem)))),
-                List.of(),
+                round.warnings().getOrDefault(led.sourceName(), Set.of()).stream()
+                        .map(text -> new ProgressReading.Gap("", SourceErrors.cut(text)))
+                        .toList(),
                 List.of());
     }
 }

@@ -63,6 +63,7 @@ class KafkaLinkTest {
                         folder.resolve("kafka"),
                         "broker.session.timeout.ms=600000",
                         "auto.create.topics.enable=true",
+                        "connections.max.reauth.ms=10000",
                         "log.cleaner.backoff.ms=100",
                         "listeners=SSL://"
                                 + TLS
@@ -208,6 +209,18 @@ class KafkaLinkTest {
         connect("cut");
         assertCopied("cut", 0, 1);
         site.awaitRows("cut", row -> row.lostOffsets() == 2);
+
+        kafka.commit("late", "cut", new OffsetAndMetadata(1, "note"));
+        kafka.commit("astray", "cut", new OffsetAndMetadata(5_000));
+        Site.until(() ->
+                site.status("cut", Probe.SOURCE_AND_PROGRESS)
+                        .getFirst()
+                        .warnings()
+                        .toString()
+                        .contains("astray has an offset beyond"));
+        Site.until(() ->
+                hadron.committed("late", "cut")
+                        .equals(Optional.of(new OffsetAndMetadata(1, "note"))));
     }
 
     @Test
@@ -247,7 +260,12 @@ class KafkaLinkTest {
         kafka.admin.deleteConsumerGroups(List.of("eager")).all().get();
         assertCopied("orders", 0, 1);
         assertThat(hadron.committed("billing", "orders")).contains(new OffsetAndMetadata(2));
-        assertThat(hadron.committed("eager", "orders")).isEmpty();
+        assertThat(
+                        hadron.admin
+                                .listConsumerGroupOffsets("eager")
+                                .partitionsToOffsetAndMetadata()
+                                .get())
+                .isEmpty();
     }
 
     private static String problemOf(String topic) {

@@ -70,6 +70,9 @@ record OffsetFetches(Coordinator coordinator) {
                         return OffsetFetchResponse.groupError(
                                 asked, Errors.forCode(found.errorCode()), exchange.version());
                     }
+                    if (asked.topics() == null) {
+                        dropCleared(found);
+                    }
                     found.topics().stream()
                             .flatMap(topic -> topic.partitions().stream())
                             .filter(offset ->
@@ -81,6 +84,20 @@ record OffsetFetches(Coordinator coordinator) {
                                             asked.topics() != null || call.shows(topic.name()));
                     return found.setTopics(Stream.concat(shown, forbidden.stream()).toList());
                 });
+    }
+
+    /** A link stores -1 for an offset that its source no longer has. */
+    private static void dropCleared(OffsetFetchResponseGroup group) {
+        for (OffsetFetchResponseTopics topic : group.topics()) {
+            topic.setPartitions(
+                    topic.partitions().stream()
+                            .filter(each ->
+                                    each.committedOffset() >= 0
+                                            || each.committedLeaderEpoch() != OffsetInstalls.COPIED)
+                            .toList());
+        }
+        group.setTopics(
+                group.topics().stream().filter(topic -> !topic.partitions().isEmpty()).toList());
     }
 
     private static OffsetFetchResponseTopics forbidden(OffsetFetchRequestTopics topic) {

@@ -1,6 +1,5 @@
 package io.hadron.links.kafka;
 
-import org.apache.kafka.common.requests.ListOffsetsRequest;
 import io.hadron.links.kafka.FetchTurns.Turn;
 import io.hadron.links.kafka.KafkaLayout.Partition;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,8 +141,11 @@ public final class BrokerFetcher {
                                     : at.key());
             if (data != null) {
                 boolean first = allIdle;
-// A read from tiered storage takes room even if it brings nothing.
-allIdle &= data.errorCode() == 0 && cursor.fetchOffset() >= data.lastStableOffset() && FetchResponse.recordsSize(data) == 0;
+                // A read from tiered storage takes room even if it brings nothing.
+                allIdle &=
+                        data.errorCode() == 0
+                                && cursor.fetchOffset() >= data.lastStableOffset()
+                                && FetchResponse.recordsSize(data) == 0;
                 advance(cursor, () -> cursor.fetched(data, first, FetchTurns.nowMs()));
             }
         }
@@ -157,7 +160,10 @@ allIdle &= data.errorCode() == 0 && cursor.fetchOffset() >= data.lastStableOffse
             try {
                 for (Turn turn = turns.next(); turn != null; turn = turns.next()) {
                     // A fetch finds room only after the last large answer is stored.
-if (turn.kind() == FetchTurns.Kind.FETCH) { large.close(this); large.open(this); }
+                    if (turn.kind() == FetchTurns.Kind.FETCH) {
+                        large.close(this);
+                        large.open(this);
+                    }
                     take(turn);
                 }
             } catch (InterruptedException e) {
@@ -171,7 +177,11 @@ if (turn.kind() == FetchTurns.Kind.FETCH) { large.close(this); large.open(this);
         private void take(Turn turn) {
             tooLarge = false;
             try {
-                switch (turn.kind()) { case CHECK -> check(turn.cursors()); case FETCH -> fetch(turn); case ENDS -> askEnds(turn.cursors()); }
+                switch (turn.kind()) {
+                    case CHECK -> check(turn.cursors());
+                    case FETCH -> fetch(turn);
+                    case ENDS -> askEnds(turn.cursors());
+                }
             } catch (RuntimeException | Error e) {
                 disconnect();
                 if (tooLarge && turn.cursors().size() > 1) {
@@ -192,7 +202,12 @@ if (turn.kind() == FetchTurns.Kind.FETCH) { large.close(this); large.open(this);
         private void halve(Turn turn) {
             int count = turn.cursors().size();
             take(new Turn(turn.kind(), turn.cursors().subList(0, count / 2), turn.bytes() / 2, 0));
-            take(new Turn(turn.kind(), turn.cursors().subList(count / 2, count), turn.bytes() / 2, 0));
+            take(
+                    new Turn(
+                            turn.kind(),
+                            turn.cursors().subList(count / 2, count),
+                            turn.bytes() / 2,
+                            0));
         }
 
         private void check(List<KafkaCursor> cursors) {
@@ -212,10 +227,22 @@ if (turn.kind() == FetchTurns.Kind.FETCH) { large.close(this); large.open(this);
         }
 
         private void askEnds(List<KafkaCursor> cursors) {
-var ends = LogQuestions.offsets(line(), cursors.stream().map(cursor -> cursor.partition).toList(), ListOffsetsRequest.LATEST_TIMESTAMP);
-for (KafkaCursor cursor : cursors) { advance(cursor, () -> cursor.endsAt(LogQuestions.offset(ends, cursor.partition), FetchTurns.nowMs())); } }
+            var ends =
+                    LogQuestions.offsets(
+                            line(),
+                            cursors.stream().map(cursor -> cursor.partition).toList(),
+                            ListOffsetsRequest.LATEST_TIMESTAMP);
+            for (KafkaCursor cursor : cursors) {
+                advance(
+                        cursor,
+                        () ->
+                                cursor.endsAt(
+                                        LogQuestions.offset(ends, cursor.partition),
+                                        FetchTurns.nowMs()));
+            }
+        }
 
-private void fetch(Turn turn) {
+        private void fetch(Turn turn) {
             BrokerLine open = line();
             SourceApi<FetchResponseData> api = versions(turn);
             FetchResponseData answer =

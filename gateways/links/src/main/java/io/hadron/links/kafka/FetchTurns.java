@@ -19,14 +19,17 @@ final class FetchTurns {
     private static final int SWEEP_MS = 400;
 
     private static final int FULL_MS = 1_500;
-private static final int BRIEF_MS = 10;
+    private static final int BRIEF_MS = 10;
     private static final int LARGEST_FETCH = 8 << 20;
 
-    enum Kind { CHECK, FETCH,
-/** The window is full, and the status still needs the source's ends. */
-ENDS }
+    enum Kind {
+        CHECK,
+        FETCH,
+        /** The window is full, and the status still needs the source's ends. */
+        ENDS
+    }
 
-/** The partitions of one request, in their order. */
+    /** The partitions of one request, in their order. */
     record Turn(Kind kind, List<KafkaCursor> cursors, int bytes, int waitMs) {}
 
     /** The uncommitted bytes of each cursor. The one that has waited longest comes first. */
@@ -84,15 +87,17 @@ ENDS }
     /** Waits for room. Returns null when no cursor is left: the thread must end then. */
     synchronized @Nullable Turn next() throws InterruptedException {
         long begunMs = nowMs();
-while (!held.isEmpty()) {
+        while (!held.isEmpty()) {
             // An answer and its converted batches are in memory together.
             int bytes = Math.min(LARGEST_FETCH, windowBytes / 4);
             Turn turn = heldBytes + 2L * bytes <= windowBytes ? choose(bytes) : null;
             if (turn != null) {
                 return turn;
             }
-            if (nowMs() - begunMs >= FULL_MS) { return new Turn(Kind.ENDS, all(), 0, 0); }
-wait(SWEEP_MS);
+            if (nowMs() - begunMs >= FULL_MS) {
+                return new Turn(Kind.ENDS, all(), 0, 0);
+            }
+            wait(SWEEP_MS);
         }
         served = false;
         return null;
@@ -128,6 +133,12 @@ wait(SWEEP_MS);
         othersWait |= twins.stream().anyMatch(twin -> !twin.isQuiet(now));
         long restMs = twins.isEmpty() ? sweptMs + SWEEP_MS - now : SWEEP_MS / 2;
         int waitMs = othersWait ? BRIEF_MS : Math.clamp(restMs, BRIEF_MS, SWEEP_MS);
-        return chosen.isEmpty() ? null : new Turn(checks ? Kind.CHECK : Kind.FETCH, List.copyOf(chosen.values()), bytes, waitMs);
+        return chosen.isEmpty()
+                ? null
+                : new Turn(
+                        checks ? Kind.CHECK : Kind.FETCH,
+                        List.copyOf(chosen.values()),
+                        bytes,
+                        waitMs);
     }
 }

@@ -155,8 +155,8 @@ public final class KafkaCursor {
     /**
      * Takes the answer to a fetch.
      *
-     * @param first whether no earlier partition of the request had records. Only then must Kafka send
-     *     a batch of any size
+     * @param first whether no earlier partition of the request had records. Only then must Kafka
+     *     send a batch of any size
      */
     @Nullable Step fetched(PartitionData data, boolean first, long nowMs) {
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
@@ -241,9 +241,11 @@ public final class KafkaCursor {
         }
     }
 
-    @Nullable Step endsAt(long highWatermark, long nowMs) { return opened ? pass(stretch(), logStart, highWatermark, nowMs) : null; }
+    @Nullable Step endsAt(long highWatermark, long nowMs) {
+        return opened ? pass(stretch(), logStart, highWatermark, nowMs) : null;
+    }
 
-private KafkaStretch stretch() {
+    private KafkaStretch stretch() {
         return new KafkaStretch(position, origins, System.currentTimeMillis());
     }
 

@@ -12,9 +12,11 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /**
  * Reads the committed offsets of all groups that the link's user may describe. One call at a time.
@@ -27,11 +29,13 @@ public final class KafkaGroupReader {
      *
      * @param offsets by topic. A group that has lost all its offsets there has one entry of -1
      * @param problems by topic: why offsets may be missing
+     * @param warnings by topic
      * @param after the metadata after the read
      */
     public record Round(
             Map<String, List<ProgressEntry>> offsets,
             Map<String, String> problems,
+            Map<String, Set<String>> warnings,
             KafkaLayout after) {}
 
     private final BrokerLines lines;
@@ -57,7 +61,12 @@ public final class KafkaGroupReader {
         List<String> watched = mayAsk ? List.of(OFFSETS_TOPIC) : List.of();
         KafkaLayout before = lookup.layout(watched, known.clusterId()::equals);
         List<String> problems = new ArrayList<>();
+        // In this order, an offset that lies within its log also lies within these bounds.
+        List<KafkaLayout.Partition> logs =
+                topics.stream().flatMap(topic -> known.topic(topic).partitions().stream()).toList();
+        var starts = lookup.bounds(logs, ListOffsetsRequest.EARLIEST_TIMESTAMP);
         List<CommittedOffsets> answers = ask(before.brokers(), topics, problems);
+        var ends = lookup.bounds(logs, ListOffsetsRequest.LATEST_TIMESTAMP);
         KafkaLayout after =
                 lookup.layout(
                         Stream.concat(topics.stream(), watched.stream()).toList(),
@@ -68,10 +77,14 @@ public final class KafkaGroupReader {
                 || coordinators.stream().anyMatch(each -> each.leader() == null)) {
             problems.add("a partition of Kafka's " + OFFSETS_TOPIC + " has no steady leader");
         }
-        Round round = new Round(new HashMap<>(), new HashMap<>(), after);
+        Round round = new Round(new HashMap<>(), new HashMap<>(), new HashMap<>(), after);
         for (CommittedOffsets answer : answers) {
             problems.addAll(answer.problems);
-            answer.stable.forEach((key, value) -> add(round, key, value));
+            answer.stable.forEach((key, value) -> {
+                var place = new TopicPartition(key.topic(), key.partition());
+                add(round, key, value, Math.max(0, starts.getOrDefault(place, 0L)));
+                checkEnd(round, key, value.offset(), ends.getOrDefault(place, -1L));
+            });
             answer.unread.forEach(
                     (key, error) -> round.problems.put(key.topic(), unread(key.group(), error)));
         }
@@ -148,13 +161,28 @@ public final class KafkaGroupReader {
                 add(
                         round,
                         new CommittedOffsets.Key(group, topic, 0),
-                        new CommittedOffsets.Value(-1, ""));
+                        new CommittedOffsets.Value(-1, ""),
+                        0);
             }
         }
         readers.put(topic, present);
     }
 
-    private static void add(Round round, CommittedOffsets.Key key, CommittedOffsets.Value value) {
+    private static void checkEnd(Round round, CommittedOffsets.Key key, long offset, long end) {
+        if (end >= 0 && offset > end) {
+            round.warnings
+                    .computeIfAbsent(key.topic(), _ -> new TreeSet<>())
+                    .add(
+                            "the group "
+                                    + key.group()
+                                    + " has an offset beyond the end of Kafka's "
+                                    + key.topic()
+                                    + ". Here it goes on at the end, whatever its auto.offset.reset: reset its offsets in Kafka");
+        }
+    }
+
+    private static void add(
+            Round round, CommittedOffsets.Key key, CommittedOffsets.Value value, long logStart) {
         round.offsets
                 .computeIfAbsent(key.topic(), _ -> new ArrayList<>())
                 .add(
@@ -162,6 +190,7 @@ public final class KafkaGroupReader {
                                 .setOwner(ProgressOwner.OWNER_KAFKA_GROUP)
                                 .setName(key.group())
                                 .setPartition(key.partition())
+                                .setOldest(logStart)
                                 .setHead(value.offset())
                                 .setKafkaMetadata(value.metadata())
                                 .build());

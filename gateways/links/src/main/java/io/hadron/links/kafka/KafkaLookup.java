@@ -134,6 +134,12 @@ public final class KafkaLookup {
 
     /** Reads the high watermarks, in the given order; -1 = the partition's leader gave none. */
     public List<Long> ends(List<Partition> partitions) {
+        Map<TopicPartition, Long> ends = bounds(partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
+        return partitions.stream().map(each -> ends.getOrDefault(each.key(), -1L)).toList();
+    }
+
+    /** Reads starts or ends. An unknown one is absent, or -1. */
+    Map<TopicPartition, Long> bounds(List<Partition> partitions, long which) {
         Map<TopicPartition, Long> ends = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> calls = new ArrayList<>();
         partitions.stream()
@@ -141,14 +147,7 @@ public final class KafkaLookup {
                 .collect(Collectors.groupingBy(each -> Objects.requireNonNull(each.leader())))
                 .forEach((leader, led) ->
                         calls.add(
-                                lines.ask(
-                                                leader,
-                                                line ->
-                                                        LogQuestions.offsets(
-                                                                line,
-                                                                led,
-                                                                ListOffsetsRequest
-                                                                        .LATEST_TIMESTAMP))
+                                lines.ask(leader, line -> LogQuestions.offsets(line, led, which))
                                         .thenAccept(found ->
                                                 found.forEach((key, end) ->
                                                         ends.put(
@@ -157,6 +156,6 @@ public final class KafkaLookup {
                                                                         ? end.offset()
                                                                         : -1)))));
         calls.forEach(call -> call.exceptionally(_ -> null).join());
-        return partitions.stream().map(each -> ends.getOrDefault(each.key(), -1L)).toList();
+        return ends;
     }
 }

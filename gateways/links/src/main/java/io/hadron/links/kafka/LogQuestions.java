@@ -97,8 +97,7 @@ final class LogQuestions {
                 epoch.endOffset());
     }
 
-    static long offset(
-            Map<TopicPartition, ListOffsetsPartitionResponse> all, Partition partition) {
+    static long offset(Map<TopicPartition, ListOffsetsPartitionResponse> all, Partition partition) {
         ListOffsetsPartitionResponse found =
                 all.getOrDefault(partition.key(), new ListOffsetsPartitionResponse());
         KafkaProblem.check(found.errorCode(), partition.toString());

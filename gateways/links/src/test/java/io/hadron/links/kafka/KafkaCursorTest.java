@@ -199,8 +199,8 @@ class KafkaCursorTest {
                 .containsExactly(cursors.getLast());
         commit.run();
         assertThat(Objects.requireNonNull(turns.next()).cursors()).isEqualTo(cursors.reversed());
-turns.hold(cursors.getLast(), 4096);
-assertThat(Objects.requireNonNull(turns.next()).kind()).isEqualTo(FetchTurns.Kind.ENDS);
+        turns.hold(cursors.getLast(), 4096);
+        assertThat(Objects.requireNonNull(turns.next()).kind()).isEqualTo(FetchTurns.Kind.ENDS);
     }
 
     @Test

@@ -64,8 +64,10 @@ final class KafkaCopyRound {
         offsets.add(
                 new Offset(
                         new Key(entry.getName(), partition.place().stream()),
-                        ShardCalls.ask(
-                                partition.shard(), reply -> installer.kafkaOffset(entry, reply)),
+                        ShardCalls.<KafkaCopiedOffset>ask(
+                                        partition.shard(),
+                                        reply -> installer.kafkaOffset(entry, reply))
+                                .thenApply(cut -> keptIfExpired(entry, cut)),
                         new CompletableFuture<>()));
         Offset added = offsets.getLast();
         return added.result()
@@ -73,6 +75,19 @@ final class KafkaCopyRound {
                         result.toBuilder()
                                 .setTrimmed(added.cut().join().getOffset() > entry.getHead())
                                 .build());
+    }
+
+    /**
+     * A link from Kafka names the start of that log in {@code oldest}. An offset below it stays
+     * there, so that {@code auto.offset.reset} decides as it would have in Kafka.
+     */
+    private static KafkaCopiedOffset keptIfExpired(ProgressEntry entry, KafkaCopiedOffset cut) {
+        return entry.getHead() < Math.min(entry.getOldest(), cut.getOffset())
+                ? cut.toBuilder()
+                        .setOffset(entry.getHead())
+                        .setMetadata(entry.getKafkaMetadata())
+                        .build()
+                : cut;
     }
 
     /** Blocks until the calls have begun. */
