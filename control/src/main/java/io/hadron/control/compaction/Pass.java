@@ -9,6 +9,8 @@ import io.hadron.core.compaction.CleanPart;
 import io.hadron.core.compaction.KeyMap;
 import io.hadron.core.compaction.PassPlan;
 import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchFormatException;
+import io.hadron.proto.batch.BatchProblem;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchThinner;
 import io.hadron.proto.batch.BatchView;
@@ -89,9 +91,21 @@ final class Pass {
                                             e.offset, "compaction cannot read the batch"));
                         });
                     } catch (RuntimeException | OutOfMemoryError | LinkageError e) {
-                        end(() -> cleaner.failed(replica, e));
+                        end(() -> cleaner.failed(replica, withAdvice(e)));
                     }
                 });
+    }
+
+    private Throwable withAdvice(Throwable failure) {
+        if (failure instanceof BatchFormatException e
+                && e.problem() == BatchProblem.UNCOMPRESSED_TOO_LARGE) {
+            return new IllegalStateException(
+                    "a batch decompresses to more than the "
+                            + mostBatchBytes
+                            + " bytes that this heap allows; raise HADRON_HEAP",
+                    e);
+        }
+        return failure;
     }
 
     private StoredTables tables() {

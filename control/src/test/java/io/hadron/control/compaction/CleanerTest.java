@@ -17,6 +17,7 @@ import io.hadron.core.partition.ProducerRecord;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ControlBatch;
 import io.hadron.proto.batch.GapBatch;
 import io.hadron.proto.wire.peer.KafkaTxItems;
@@ -300,12 +301,15 @@ class CleanerTest {
         assertAllHold("2 b=1", "4 a=3");
     }
 
-    @Test
-    void aBatchTooLargeForTheHeapFailsOnlyItsPass() {
+    @ParameterizedTest
+    @ValueSource(strings = {"NONE", "ZSTD"})
+    void aBatchTooLargeForTheHeapFailsOnlyItsPass(Compression compression) {
         trio.heapBytes = 1 << 20;
         trio.kill(3);
         trio.restart(3, 1);
-        long first = client.publish(Collections.nCopies(17_000, "a=1").toArray(String[]::new));
+        long first =
+                client.publish(
+                        compression, Collections.nCopies(17_000, "a=1").toArray(String[]::new));
         trio.pass(A_PASS);
         assertThat(trio.node(3).partition.compaction().failure()).contains("HADRON_HEAP");
         trio.heapBytes = 1 << 30;

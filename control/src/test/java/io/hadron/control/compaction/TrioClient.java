@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
  */
 record TrioClient(Trio trio) {
     long publish(String... records) {
-        return append(builder -> builder.build(ProducerStamp.NONE, Compression.NONE), records);
+        return publish(Compression.NONE, records);
+    }
+
+    long publish(Compression compression, String... records) {
+        return append(builder -> builder.build(ProducerStamp.NONE, compression), records);
     }
 
     long idempotent(int sequence, String record) {
