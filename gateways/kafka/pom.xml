@@ -136,11 +136,6 @@
       <artifactId>hadron-operations</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.hadron</groupId>
-      <artifactId>hadron-fixtures</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <profiles>
@@ -158,6 +153,11 @@
           <groupId>io.hadron</groupId>
           <artifactId>hadron-server</artifactId>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.hadron</groupId>
+          <artifactId>hadron-fixtures</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>
