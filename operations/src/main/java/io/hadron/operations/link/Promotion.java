@@ -61,6 +61,7 @@ public final class Promotion {
     private @Nullable KafkaFacts copiedClients;
 
     private @Nullable KafkaRisks kafka;
+    private final KafkaShortfalls shortfalls = new KafkaShortfalls();
 
     private Promotion(Call call, Order order) {
         this.fromKafka = Mirroring.leadsToKafka(call, order.link());
@@ -94,6 +95,7 @@ public final class Promotion {
         compare();
         pipelines.forEach(this::check);
         warnOfDifferences();
+        findShortfalls();
         askSourceAgain();
         chosen.work.warnings(risks).forEach(this::warn);
         boolean safe = isSafe();
@@ -271,6 +273,17 @@ public final class Promotion {
         }
     }
 
+    private void findShortfalls() {
+        if (copiedClients != null) {
+            List<ComparedObject> caughtUp =
+                    mirrors.values().stream()
+                            .filter(mirror -> risks.isSafe(mirror.name()))
+                            .toList();
+            shortfalls.find(call.admin(), order.link(), caughtUp, copiedClients);
+            shortfalls.warnings.values().forEach(this::warn);
+        }
+    }
+
     private void warnOfStrays() {
         try {
             if (fromKafka) {
@@ -305,6 +318,13 @@ public final class Promotion {
         if (remedy != null) {
             return remedy;
         }
+        if (!shortfalls.refusals.isEmpty()) {
+            return shortfalls.refusals.values().iterator().next();
+        }
+        if (kafka != null
+                && risks.partitions().stream().anyMatch(row -> row.mirror().problem() != null)) {
+            return "mend the listed problems, and repeat the command";
+        }
         for (PipelineRisks pipeline : pipelines) {
             String advice = pipeline.advice();
             if (advice != null) {
@@ -318,6 +338,10 @@ public final class Promotion {
                         + " --for caught-up";
     }
 
+    private boolean isCopied(String stream) {
+        return risks.isSafe(stream) && !shortfalls.refusals.containsKey(stream);
+    }
+
     private boolean isSafe() {
         return firstUnsafe() == null;
     }
@@ -325,7 +349,7 @@ public final class Promotion {
     private @Nullable String firstUnsafe() {
         return chosen.allMirrors().stream()
                 .filter(name ->
-                        !risks.isSafe(name)
+                        !isCopied(name)
                                 || (kafka != null && !kafka.isSafe(name))
                                 || pipelines.stream()
                                         .anyMatch(each ->
@@ -371,11 +395,11 @@ public final class Promotion {
         if (kafka != null) {
             // The offsets on a mirror that is behind are cut to its end.
             kafka.groups.stream()
-                    .filter(group -> !group.fresh() || risks.isSafe(group.stream()))
+                    .filter(group -> !group.fresh() || isCopied(group.stream()))
                     .forEach(groups::add);
         }
         mirrors.forEach((stream, mirror) -> {
-            if (mirror.followsKafkaGroups() && !risks.isSafe(stream)) {
+            if (mirror.followsKafkaGroups() && !isCopied(stream)) {
                 groups.add(new PromotionResult.Group("kafka:*", stream, false, null));
             }
         });

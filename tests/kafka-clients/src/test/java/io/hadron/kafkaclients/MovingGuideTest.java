@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
@@ -274,6 +276,37 @@ class MovingGuideTest {
                 .contains("counter would lose its state", "hadron link mirror job clicks --groups");
         mirror("job", "clicks");
         assertThat(move.run(0, "link promote job -o json").json().path("streams")).hasSize(2);
+    }
+
+    @Test
+    @Tag("campaign")
+    void equalEndsAreNotEnough() throws Exception {
+        move.topic("kept", 3);
+        move.topic("kept-for-ever", 0, "retention.ms=-1");
+        move.commit("tried", "kept", 1);
+        mirror("kept", "kept*");
+        try (var client = Admin.create(move.atHadron())) {
+            client.alterConsumerGroupOffsets(
+                            "tried", Map.of(place("kept"), new OffsetAndMetadata(3)))
+                    .all()
+                    .get();
+            assertThat(move.run(4, "link promote kept").err())
+                    .contains("tried is at 1 in Kafka's kept/0, but at 3 here", "--delete-offsets");
+            client.deleteConsumerGroupOffsets("tried", Set.of(place("kept"))).all().get();
+        }
+        move.run(0, "link promote kept --dry-run");
+
+        move.trim("kept", 1);
+        assertThat(move.run(4, "link promote kept").err())
+                .contains(
+                        "has deleted the offsets 0 to 0",
+                        "delete Stream/default/kept --allow-data-loss");
+        move.run(0, "delete Stream/default/kept --allow-data-loss");
+        mirror("kept", "kept");
+        move.run(0, "link promote kept");
+        try (var member = new KafkaConsumer<String, String>(move.atHadron("group.id=tried"))) {
+            assertThat(firstOffset(member, "kept")).isOne();
+        }
     }
 
     private static void mirror(String link, String pattern) throws Exception {

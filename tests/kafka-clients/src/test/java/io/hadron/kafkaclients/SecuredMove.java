@@ -3,6 +3,8 @@ package io.hadron.kafkaclients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.cli.CliRun;
+import io.hadron.client.HadronClient;
+import io.hadron.client.TlsOptions;
 import io.hadron.fixtures.kafka.RealKafka;
 import io.hadron.launch.Jvm;
 import io.hadron.launch.LocalPorts;
@@ -178,6 +180,16 @@ final class SecuredMove implements AutoCloseable {
                 .variable("HADRON_TOKEN", exported("HADRON_TOKEN"))
                 .variable("HADRON_CA", exported("HADRON_CA"))
                 .run(words);
+    }
+
+    void trim(String stream, long before) {
+        try (HadronClient client =
+                HadronClient.builder(ready.url())
+                        .token(exported("HADRON_TOKEN"))
+                        .tls(new TlsOptions(Path.of(exported("HADRON_CA")), null, null))
+                        .connect()) {
+            client.admin().trim(stream, 0, before);
+        }
     }
 
     String exported(String variable) {

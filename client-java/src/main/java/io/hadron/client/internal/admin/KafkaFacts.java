@@ -21,8 +21,11 @@ public record KafkaFacts(
 
     /**
      * @param yaml a stream with the configs in force; empty if the topic cannot be copied
+     * @param starts by partition; empty = unknown
+     * @param retained the first offsets that the retention promises; -1 = none is known
      */
-    public record Topic(String name, int partitions, String yaml) {}
+    public record Topic(
+            String name, int partitions, String yaml, List<Long> starts, List<Long> retained) {}
 
     /**
      * @param reads all topics of the group, also those that were not asked for
@@ -59,7 +62,12 @@ public record KafkaFacts(
                 List.copyOf(found.getNamesList()),
                 found.getTopicsList().stream()
                         .map(each ->
-                                new Topic(each.getName(), each.getPartitions(), each.getYaml()))
+                                new Topic(
+                                        each.getName(),
+                                        each.getPartitions(),
+                                        each.getYaml(),
+                                        List.copyOf(each.getStartsList()),
+                                        List.copyOf(each.getRetainedList())))
                         .toList(),
                 found.getGroupsList().stream().map(KafkaFacts::group).toList(),
                 found.getTransactionsList().stream()

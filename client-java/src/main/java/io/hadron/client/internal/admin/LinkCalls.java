@@ -103,6 +103,12 @@ public final class LinkCalls {
         return askKafka(link, LinkKafkaQuestion.newBuilder().addAllTopics(topics));
     }
 
+    /** Describes topics with their first offsets, in the given order. */
+    public List<KafkaFacts.Topic> kafkaStarts(String link, List<String> topics) {
+        return askKafka(link, LinkKafkaQuestion.newBuilder().addAllTopics(topics).setStarts(true))
+                .topics();
+    }
+
     /** Finds the groups and open transactions of these topics, and lists all topics. */
     public KafkaFacts kafkaClients(String link, Collection<String> topics) {
         return askKafka(

@@ -32,7 +32,7 @@ public final class KafkaSurvey {
             survey.found.addAllNames(
                     await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
         }
-        new TopicSurvey(survey, config, view).add(question.getTopicsList());
+        new TopicSurvey(survey, config, view, question.getStarts()).add(question.getTopicsList());
         if (question.getClientsOfCount() > 0) {
             Set<String> topics = Set.copyOf(question.getClientsOfList());
             new ReaderSurvey(survey, topics).add();

@@ -27,7 +27,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Describes topics as streams, with the configs in force. */
-record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view) {
+record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view, boolean withStarts) {
     private static final String RIGHTS = "the link's user needs Read and DescribeConfigs on it";
 
     void add(List<String> topics) {
@@ -45,8 +45,10 @@ record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view) {
                         .topicNameValues();
         var configs =
                 survey.admin
-                        .describeConfigs(topics.stream().map(TopicSurvey::resource).toList())
+                        .describeConfigs(
+                                topics.stream().distinct().map(TopicSurvey::resource).toList())
                         .values();
+        StartSurvey starts = new StartSurvey();
         for (String name : topics) {
             LinkKafkaTopic.Builder row = survey.found.addTopicsBuilder().setName(name);
             try {
@@ -54,10 +56,10 @@ record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view) {
                 row.setPartitions(topic.partitions().size());
                 String obstacle = obstacle(topic);
                 if (obstacle.isEmpty()) {
-                    row.setYaml(
-                            document(
-                                    topic,
-                                    await(Objects.requireNonNull(configs.get(resource(name))))));
+                    CopiedTopic copy =
+                            copy(topic, await(Objects.requireNonNull(configs.get(resource(name)))));
+                    starts.add(
+                            row.setYaml(KafkaTopics.document(name, copy)), copy.spec().retention());
                 } else {
                     skip(name, obstacle);
                 }
@@ -67,6 +69,9 @@ record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view) {
             } catch (UnknownTopicOrPartitionException _) {
                 skip(name, "it has just been created or deleted");
             }
+        }
+        if (withStarts) {
+            starts.fill(survey.admin);
         }
     }
 
@@ -83,7 +88,7 @@ record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view) {
                 : RIGHTS;
     }
 
-    private String document(TopicDescription topic, Config configs) {
+    private CopiedTopic copy(TopicDescription topic, Config configs) {
         Map<String, String> inForce = new TreeMap<>();
         Set<String> own = new TreeSet<>();
         for (ConfigEntry entry : configs.entries()) {
@@ -117,7 +122,7 @@ record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view) {
                     "Kafka has them from 2.8 on. Without one, a topic that is created anew is noticed only by its records",
                     topic.name());
         }
-        return KafkaTopics.document(topic.name(), copy);
+        return copy;
     }
 
     private void skip(String topic, String why) {
