@@ -1314,7 +1314,7 @@ export interface MirrorPartition {
   problem: string | null;
   /** the name of the link */
   link: string;
-  /** the stream's name at the source */
+  /** the stream at the source, as namespace/name, or the topic of a Kafka */
   source: string;
   /** the pipelines on this mirror that follow the source */
   pipelines: MirrorPartitionFollower[];
@@ -1346,6 +1346,8 @@ export interface MirrorResult {
   problems: ProblemRow[];
   /** notes for people, such as the objects that were left out */
   warnings: string[];
+  /** all that does not carry over from a Kafka; empty for other sources */
+  omissions: Omission[];
 }
 
 /** A group after a seek. */
@@ -1834,6 +1836,18 @@ export interface ObjectStatusOfPlugin {
   owned: string[];
 }
 
+/** Something of a Kafka cluster that does not carry over, or only in a changed form. */
+export interface Omission {
+  /** unchecked stands for a part of the source that the link could not read */
+  kind: 'name' | 'topic' | 'config' | 'group' | 'acl' | 'quota' | 'user' | 'broker' | 'unchecked';
+  /** such as a topic, a principal, or a config with its value */
+  name: string;
+  /** what happens instead, and what to do */
+  reason: string;
+  /** the topics that a config or a group concerns */
+  topics: string[];
+}
+
 /** The parked instances of a pipeline, counted by their reasons. */
 export interface ParkedReasons {
   /** the instances that were counted */
@@ -2097,7 +2111,7 @@ export interface PromotionResult {
   streams: string[];
   /** of these mirrors, and of the streams of their connectors */
   partitions: PromotionResultPartition[];
-  /** the following groups */
+  /** the following groups, or those of a Kafka */
   groups: PromotionResultGroup[];
   /** the following pipelines */
   pipelines: PromotionResultPipeline[];
@@ -2145,7 +2159,7 @@ export interface PromotionResultPartition {
   problem: string | null;
   /** the name of the link */
   link: string;
-  /** the stream's name at the source */
+  /** the stream at the source, as namespace/name, or the topic of a Kafka */
   source: string;
   /** the pipelines on this mirror that follow the source */
   pipelines: MirrorPartitionFollower[];
