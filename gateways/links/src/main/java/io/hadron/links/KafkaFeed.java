@@ -66,7 +66,10 @@ final class KafkaFeed implements SourceLook.Feed, KafkaCursor.Listener {
 
     @Override
     public long behindMs() {
-        return copy.exposedMs();
+        // Compaction may have been turned off in Kafka while the mirror was behind.
+        return rules().compacted() || mirror.stream().spec().isEverCompacted()
+                ? copy.exposedMs()
+                : 0;
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class KafkaCursor {
 
         void failed(KafkaProblem problem);
 
-        /** Returns the time since the copy last held all records of the source, or none. */
+        /** Returns for how long the copy may have lacked a tombstone that it needs. */
         long behindMs();
 
         TopicRules rules();
@@ -228,7 +228,7 @@ public final class KafkaCursor {
     private void checkTombstones() {
         TopicRules rules = listener.rules();
         long behindMs = listener.behindMs();
-        if (rules.compacted() && behindMs > rules.tombstoneMs()) {
+        if (behindMs > rules.tombstoneMs()) {
             throw new KafkaProblem(
                     CopyState.STALE,
                     "Kafka may have removed tombstones from offset "

@@ -147,7 +147,7 @@ class KafkaCursorTest {
 
     @Test
     void aLateMirrorIsStaleOnlyIfTheCleanerWasThereFirst() {
-        copy.rules = COMPACTED;
+
         copy.behindMs = 1_001;
         KafkaCursor cursor = attempt(0, answer(9, batch(2, "a")));
         copy.store(cursor.fetched(answer(9, batch(3, "b")), true, 0));
