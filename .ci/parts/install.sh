@@ -59,6 +59,8 @@ install_test_programs() {
     command -v chromium > /dev/null || missing+=(chromium)
     python3 -m pip --version > /dev/null 2>&1 || missing+=(python3 python3-pip)
     /usr/bin/python3 -c 'import confluent_kafka' 2> /dev/null || missing+=(python3-confluent-kafka)
+    /usr/bin/python3 -c 'import kafka' 2> /dev/null || missing+=(python3-kafka)
+    command -v kcat > /dev/null || missing+=(kcat)
     command -v shellcheck > /dev/null || missing+=(shellcheck)
     [ -x /usr/sbin/mariadbd ] || missing+=(mariadb-server)
     from_debian "${missing[@]}" || return 1
