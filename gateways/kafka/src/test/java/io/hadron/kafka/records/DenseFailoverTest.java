@@ -16,8 +16,7 @@ class DenseFailoverTest extends RecordFailoverTest {
 
     @Test
     void aDeletionTakesNoOffsetWhileAReplicaIsAway() {
-        int away = leader();
-        TestCluster.three().stop(away);
+        int away = stopLeader();
         try {
             long start = appendAndDeleteFirst("a", "b");
             assertThat(offsetAt(LATEST)).isEqualTo(start + 1);

@@ -48,6 +48,7 @@ class RecordFailoverTest {
     private final TestCluster cluster = TestCluster.three();
     private final String name = TestCluster.unique("failover");
     private final TopicPartition partition = new TopicPartition(name, 0);
+    private int stoppedNode;
 
     String offsets() {
         return "spaced";
@@ -58,10 +59,21 @@ class RecordFailoverTest {
         cluster.apply("Stream", name, "replicas: 3, offsets: " + offsets());
     }
 
-    int leader() {
+    /** Returns the stopped node, which the caller restarts. The test asks it nothing more. */
+    int stopLeader() {
+        stoppedNode = leader();
+        cluster.stop(stoppedNode);
+        return stoppedNode;
+    }
+
+    private int leader() {
         AtomicInteger tries = new AtomicInteger();
         until(() -> {
-            try (RawTopic topic = at(tries.incrementAndGet() % 3 + 1)) {
+            int node = tries.incrementAndGet() % 3 + 1;
+            if (node == stoppedNode) {
+                return false;
+            }
+            try (RawTopic topic = at(node)) {
                 return topic.list(LATEST).errorCode() == 0;
             }
         });
