@@ -293,6 +293,8 @@ class TimesAndSizesTest {
                 var publisher = NODE.hadron().publisher(topic.name())) {
             publisher.publish(old);
             NODE.apply("Stream", topic.name(), "timestamps: producer");
+            // The partition may learn of the change after the answer.
+            until(() -> topic.produce(stamped(now)).logAppendTimeMs() == -1);
             assertThat(
                             read(topic, Math.toIntExact(publisher.publish(old).offset()))
                                     .getLast()
