@@ -70,6 +70,8 @@ class OffsetZeroTest {
     void thoseWhoWaitAtTheEndOfAnEmptyStreamGetIt() {
         user.stream();
         user.apply("Group", "$", "stream: $, start: latest");
+        // The group takes the end when the partition learns of it.
+        until(() -> user.admin().group(user.name).isComplete());
         assertThat(user.post(GROUP + "/receive?wait=1ms", "")).isEmpty();
         String cursor = cursorAtEnd();
         try (Reader reader = user.client().reader(user.name).from(StartAt.latest()).open()) {
