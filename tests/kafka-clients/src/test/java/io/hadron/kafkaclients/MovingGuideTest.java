@@ -126,6 +126,8 @@ class MovingGuideTest {
                         "group half [wet]",
                         "group half [dry-zipped]",
                         "group queue [dry-zipped]",
+                        "broker headers []",
+                        "broker compressed batches []",
                         "broker auto.create.topics.enable=false []")
                 .noneMatch(line -> line.startsWith("unchecked"));
         move.run(4, "link mirror dry *dry*");

@@ -2,6 +2,7 @@ package io.hadron.links.survey;
 
 import static io.hadron.links.survey.KafkaSurvey.await;
 
+import io.hadron.proto.batch.BatchLimits;
 import io.hadron.server.config.KafkaConfig;
 import io.hadron.server.config.ServerConfig;
 import java.math.BigDecimal;
@@ -44,6 +45,7 @@ final class ClusterSurvey {
                     "listeners",
                     "Kafka's clients and the offsets of groups need kafka.enabled on every node here");
         }
+        addLimits();
         check("ACLs", "Describe", this::addAcls);
         check("users", "Describe", this::addUsers);
         check("delegation tokens", "Describe", this::addTokens);
@@ -51,6 +53,20 @@ final class ClusterSurvey {
         check("quotas", "DescribeConfigs", this::addQuotas);
         check("configs of groups", "DescribeConfigs", this::addGroupConfigs);
         check("configs of brokers", "DescribeConfigs", this::addBroker);
+    }
+
+    /** The copy takes such records, so only their producers meet these limits. */
+    private void addLimits() {
+        survey.omit(
+                "broker",
+                "headers",
+                "after the promotion, a new record may have at most " + BatchLimits.MOST_HEADERS);
+        survey.omit(
+                "broker",
+                "compressed batches",
+                "after the promotion, a new one may inflate to at most "
+                        + (BatchLimits.defaults().maxUncompressedBytes() >> 20)
+                        + " MiB, or to max.message.bytes if that is more");
     }
 
     private void check(String subject, String right, Runnable part) {
