@@ -61,7 +61,14 @@ final class KafkaDocuments {
             omit("unchecked", "groups", clients.groupsProblem(), "");
         }
         if (order.groups()) {
-            clients.groups().forEach(group -> addState(group.id(), chosen));
+            StateTopics state = new StateTopics(source.names, clients.groups());
+            clients.groups().forEach(group -> addState(group.id(), state.of(group), chosen));
+            for (KafkaFacts.Group group : clients.groups()) {
+                state.doubtful(group).stream()
+                        .filter(topic -> !chosen.contains(topic))
+                        .filter(topic -> !mirrorOf.containsKey(topic) && !isPromoted(topic))
+                        .forEach(topic -> omit("group", group.id(), StateTopics.DOUBT, topic));
+            }
         }
         chosen.removeIf(this::staysPromoted);
         source.describe(chosen, omitted::add).forEach(this::add);
@@ -91,11 +98,8 @@ final class KafkaDocuments {
     }
 
     /** With its offsets and without these topics, a job would go on with an empty state. */
-    private void addState(String group, SortedSet<String> chosen) {
-        List<String> added =
-                KafkaTopics.stateOf(group, source.names).stream()
-                        .filter(topic -> !chosen.contains(topic))
-                        .toList();
+    private void addState(String group, List<String> state, SortedSet<String> chosen) {
+        List<String> added = state.stream().filter(topic -> !chosen.contains(topic)).toList();
         if (chosen.addAll(added)) {
             notes.add(
                     "Added "

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -52,8 +51,15 @@ final class KafkaRisks {
         checkKnown(before.groupsProblem());
         checkKnown(now.groupsProblem());
         now.transactions().forEach(this::check);
-        NavigableSet<String> topics = new TreeSet<>(now.names());
-        now.groups().forEach(group -> check(group, KafkaTopics.stateOf(group.id(), topics)));
+        StateTopics state = new StateTopics(now.names(), now.groups());
+        for (KafkaFacts.Group group : now.groups()) {
+            check(group, state.of(group));
+            List<String> left =
+                    state.doubtful(group).stream().filter(name -> !chosen.hasCopyOf(name)).toList();
+            if (!left.isEmpty()) {
+                warnings.add(new Omission("group", group.id(), StateTopics.DOUBT, left).line());
+            }
+        }
         Omission.of(now.omissions()).forEach(each -> warnings.add(each.line()));
     }
 

@@ -36,13 +36,6 @@ public final class KafkaTopics {
     /** Each topic has about forty configs, which the asked node holds in its heap. */
     public static final int PAGE = 500;
 
-    private static final List<String> STATE_SUFFIXES =
-            List.of(
-                    "-changelog",
-                    "-repartition",
-                    "-subscription-registration-topic",
-                    "-subscription-response-topic");
-
     /** These follow the source by themselves, or are a matter of this cluster. */
     private static final List<FieldPath> UNCOMPARED =
             List.of(
@@ -71,16 +64,6 @@ public final class KafkaTopics {
     /** Returns the stream that Kafka's clients reach under this name, as namespace/name. */
     static String stream(String topic) {
         return String.valueOf(KafkaNames.stream(topic));
-    }
-
-    /**
-     * Returns the topics in which a job of Kafka Streams keeps its state. Only their names tell:
-     * they begin with the id of the job's group.
-     */
-    static List<String> stateOf(String group, NavigableSet<String> names) {
-        return names.subSet(group + "-", group + ".").stream()
-                .filter(name -> STATE_SUFFIXES.stream().anyMatch(name::endsWith))
-                .toList();
     }
 
     List<KafkaFacts.Topic> describe(

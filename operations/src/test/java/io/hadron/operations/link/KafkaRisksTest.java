@@ -56,6 +56,23 @@ class KafkaRisksTest {
         assertThat(risks.warnings).singleElement().asString().contains("billing", "not copied");
     }
 
+    @Test
+    void aChangelogBelongsToTheLongestIdThatLeavesAStoreName() {
+        KafkaRisks foreign = beside("billing-v2", "billing-v2-sums-changelog");
+        assertThat(foreign.isSafe(ORDERS)).isTrue();
+        assertThat(foreign.warnings).singleElement().asString().contains("v2-sums", "longer id");
+
+        assertThat(beside("billing-v", "billing-v2-sums-changelog").isSafe(ORDERS)).isFalse();
+        assertThat(beside("billing-v2", "billing-v2-changelog").isSafe(ORDERS)).isFalse();
+    }
+
+    private static KafkaRisks beside(String id, String topic) {
+        var groups =
+                List.of(group(0, 4).groups().getFirst(), new KafkaFacts.Group(id, 0, List.of()));
+        var all = new KafkaFacts(List.of(topic), List.of(), groups, List.of(), List.of(), "");
+        return risks(true, all, all);
+    }
+
     private static KafkaRisks risks(boolean follows, KafkaFacts before, KafkaFacts now) {
         String yaml = "spec: {mirror: {link: old, topic: orders, kafkaGroups: " + follows + "}}";
         var mirror =

@@ -271,6 +271,9 @@ class MovingGuideTest {
     void aStreamsJobDoesNotMoveWithoutItsState() throws Exception {
         move.topic("clicks", 1);
         move.commit("counter", "clicks", 1);
+        move.topic("views", 1);
+        move.commit("counter-v2", "views", 1);
+        move.topic("counter-v2-sums-changelog", 1, "cleanup.policy=compact");
         mirror("job", "clicks");
         move.topic("counter-sums-changelog", 1, "cleanup.policy=compact");
 

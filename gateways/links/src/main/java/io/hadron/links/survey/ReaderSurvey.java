@@ -2,14 +2,17 @@ package io.hadron.links.survey;
 
 import static io.hadron.links.survey.KafkaSurvey.await;
 
+import io.hadron.proto.wire.LinkKafkaGroup;
 import io.hadron.proto.wire.LinkKafkaReading;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -68,7 +71,23 @@ record ReaderSurvey(KafkaSurvey survey, Set<String> topics) {
                                     id,
                                     "group.protocol=streams is not offered: start the job with group.protocol=classic"));
         }
+        NavigableSet<String> all = new TreeSet<>(consumers);
+        all.addAll(jobs);
+        addLongerIds(all);
         checkSight();
+    }
+
+    /**
+     * The topics of a job {@code app-v2} look like those of {@code app}. So the answer names such a
+     * group too, without readings.
+     */
+    private void addLongerIds(NavigableSet<String> all) {
+        List<String> readers =
+                survey.found.getGroupsList().stream().map(LinkKafkaGroup::getId).toList();
+        Set<String> longer = new TreeSet<>();
+        readers.forEach(id -> longer.addAll(all.subSet(id + "-", id + ".")));
+        readers.forEach(longer::remove);
+        longer.forEach(id -> survey.found.addGroups(LinkKafkaGroup.newBuilder().setId(id)));
     }
 
     private static List<List<String>> pages(List<String> ids) {
