@@ -100,6 +100,11 @@ final class LinkPromoteCommand extends CliCommand {
                         .toList();
         var groups = result.groups().stream().filter(row -> !row.fresh()).toList();
         var pipelines = result.pipelines().stream().filter(row -> !row.fresh()).toList();
+        if (partitions.isEmpty() && groups.isEmpty() && pipelines.isEmpty()) {
+            return Boolean.TRUE.equals(result.mayLose())
+                    ? "The warnings name what may be lost or skipped.\n"
+                    : "";
+        }
         return (partitions.isEmpty() ? "" : PARTITIONS.render(partitions) + "\n")
                 + (groups.isEmpty() ? "" : GROUPS.render(groups) + "\n")
                 + (pipelines.isEmpty() ? "" : PIPELINES.render(pipelines) + "\n")

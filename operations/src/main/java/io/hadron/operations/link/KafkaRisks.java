@@ -3,6 +3,7 @@ package io.hadron.operations.link;
 import io.hadron.client.internal.admin.KafkaFacts;
 import io.hadron.core.model.KafkaGroupName;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the clients of a Kafka for a promotion. The copied offsets are final if they were the same
@@ -20,6 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class KafkaRisks {
     private record Place(String group, String topic) {}
+
+    private enum Cause {
+        UNKNOWN_GROUPS,
+        TRANSACTION,
+        RUNNING_GROUP,
+        STATE
+    }
 
     final Set<String> warnings = new LinkedHashSet<>();
     final List<PromotionResult.Group> groups = new ArrayList<>();
@@ -29,7 +36,8 @@ final class KafkaRisks {
     private final Function<String, List<Long>> ends;
     private final Map<Place, Map<Integer, Long>> copied = new HashMap<>();
     private final Set<String> unsafe = new HashSet<>();
-    private @Nullable String advice;
+    private final Set<String> moving = new HashSet<>();
+    private final Map<Cause, String> advice = new EnumMap<>(Cause.class);
 
     /**
      * @param before the clients before the last copy of their offsets
@@ -67,9 +75,14 @@ final class KafkaRisks {
         return !unsafe.contains(stream);
     }
 
-    /** Returns the remedy for the first risk; null = there is none. */
-    @Nullable String advice() {
-        return advice;
+    /** Returns true if the group's offsets in Kafka are known to be final. */
+    boolean isAtRest(String group) {
+        return !advice.containsKey(Cause.UNKNOWN_GROUPS) && !moving.contains(group);
+    }
+
+    /** Returns the remedy for the first risk of each kind. */
+    List<String> advice() {
+        return List.copyOf(advice.values());
     }
 
     private void checkKnown(String problem) {
@@ -82,6 +95,7 @@ final class KafkaRisks {
                 .forEach(mirror ->
                         refuse(
                                 mirror,
+                                Cause.UNKNOWN_GROUPS,
                                 "check the source, let the link's user describe its groups, and repeat the command"));
     }
 
@@ -97,6 +111,7 @@ final class KafkaRisks {
         for (ComparedObject mirror : mirrors.getOrDefault(open.topic(), List.of())) {
             refuse(
                     mirror,
+                    Cause.TRANSACTION,
                     "stop the source's producers, and repeat the command. Kafka aborts the transaction of a dead producer after its transaction.timeout.ms");
         }
     }
@@ -116,6 +131,7 @@ final class KafkaRisks {
                                     + Omission.some(lost));
                     refuse(
                             mirror,
+                            Cause.STATE,
                             "add these topics with: hadron link mirror "
                                     + chosen.link()
                                     + " "
@@ -177,8 +193,10 @@ final class KafkaRisks {
             warnings.add(subject + " still commits offsets at the source");
         }
         if (!fresh) {
+            moving.add(group.id());
             refuse(
                     mirror,
+                    Cause.RUNNING_GROUP,
                     "stop "
                             + subject
                             + " at the source, and repeat the command. A member that does not leave, as with Kafka Streams, counts until its session.timeout.ms is over");
@@ -199,10 +217,8 @@ final class KafkaRisks {
                 .sum();
     }
 
-    private void refuse(ComparedObject mirror, String remedy) {
+    private void refuse(ComparedObject mirror, Cause cause, String remedy) {
         unsafe.add(mirror.name());
-        if (advice == null) {
-            advice = remedy;
-        }
+        advice.putIfAbsent(cause, remedy);
     }
 }

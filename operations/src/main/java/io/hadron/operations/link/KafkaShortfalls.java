@@ -19,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Finds what mirrors lack although their ends equal Kafka's: records that their own retention has
@@ -31,8 +33,14 @@ final class KafkaShortfalls {
     /** By their subjects, so that one partition stands for all. */
     final Map<List<String>, String> warnings = new LinkedHashMap<>();
 
-    /** The advice for each mirror that cannot be promoted without a loss. */
-    final Map<String, String> refusals = new LinkedHashMap<>();
+    /** The mirrors that cannot be promoted without a loss. */
+    final Set<String> refused = new HashSet<>();
+
+    /** The first advice for each cause. */
+    private final Map<String, String> remedies = new LinkedHashMap<>();
+
+    /** The advice for each group whose offsets differ. */
+    private final Map<String, String> differing = new LinkedHashMap<>();
 
     private final Map<String, Map<String, KafkaFacts.Reading>> readers = new HashMap<>();
     private final Map<Place, Long> offsetsHere = new HashMap<>();
@@ -51,8 +59,19 @@ final class KafkaShortfalls {
             warnings.put(
                     List.of(),
                     "the first offsets and the groups were not compared: " + e.fault().message());
-            mirrors.forEach(mirror -> refusals.putIfAbsent(mirror.name(), "repeat the command"));
+            mirrors.forEach(mirror -> refused.add(mirror.name()));
+            remedies.put("unknown", "repeat the command");
         }
+    }
+
+    /** Offsets also differ while a group runs in Kafka, and nobody should delete those. */
+    List<String> advice(Predicate<String> atRest) {
+        Stream<String> deletion =
+                differing.entrySet().stream()
+                        .filter(each -> atRest.test(each.getKey()))
+                        .map(Map.Entry::getValue)
+                        .limit(1);
+        return Stream.concat(remedies.values().stream(), deletion).distinct().toList();
     }
 
     private static List<KafkaGroupInfo> groups(Admin admin) {
@@ -107,7 +126,7 @@ final class KafkaShortfalls {
         SpecView here = mirror.spec();
         SpecView there = DocumentViews.of(topic.yaml()).spec();
         String anew =
-                "copy it anew: hadron delete "
+                "copy the mirror anew: hadron delete "
                         + mirror.ref()
                         + " --allow-data-loss, then repeat link mirror";
         boolean compacted =
@@ -192,19 +211,24 @@ final class KafkaShortfalls {
                     subject
                             + (here < 0
                                     ? ", but has no offset here"
-                                    : ", but at " + here + " here"),
-                    "in the cluster whose offsets are wrong, run: " + deletion);
+                                    : ", but at " + here + " here"));
+            differing.putIfAbsent(
+                    group, "in the cluster whose offsets are wrong, run: " + deletion);
         } else if (lacks && there < log.lowMark()) {
-            refuse(
-                    mirror,
-                    "group " + group,
-                    subject + ", and would skip to " + log.lowMark(),
+            refuse(mirror, "group " + group, subject + ", and would skip to " + log.lowMark());
+            remedies.putIfAbsent(
+                    "slow group",
                     "let the group read on in Kafka. If nobody uses it, run there: " + deletion);
         }
     }
 
     private void refuse(ComparedObject mirror, String subject, String text, String advice) {
+        refuse(mirror, subject, text);
+        remedies.putIfAbsent(subject, advice);
+    }
+
+    private void refuse(ComparedObject mirror, String subject, String text) {
         warnings.putIfAbsent(List.of(mirror.name(), subject), text);
-        refusals.putIfAbsent(mirror.name(), advice);
+        refused.add(mirror.name());
     }
 }

@@ -313,17 +313,29 @@ public final class Promotion {
         }
     }
 
+    /** Clients pause during a move, so one refusal names all that is left to do. */
+    private List<String> remedies(KafkaRisks clients) {
+        List<String> all = new ArrayList<>(clients.advice());
+        all.addAll(shortfalls.advice(clients::isAtRest));
+        List<PromotionResult.Partition> rows = risks.partitions();
+        if (rows.stream().anyMatch(row -> row.mirror().problem() != null)) {
+            all.add("mend the listed problems, and repeat the command");
+        }
+        rows.stream()
+                .filter(row -> row.loss() != null && row.mirror().problem() == null)
+                .findFirst()
+                .ifPresent(row ->
+                        all.add(
+                                "stop the source's producers, then: hadron wait Stream/"
+                                        + row.mirror().stream()
+                                        + " --for caught-up"));
+        return all;
+    }
+
     private String advice() {
-        String remedy = kafka == null ? null : kafka.advice();
-        if (remedy != null) {
-            return remedy;
-        }
-        if (!shortfalls.refusals.isEmpty()) {
-            return shortfalls.refusals.values().iterator().next();
-        }
-        if (kafka != null
-                && risks.partitions().stream().anyMatch(row -> row.mirror().problem() != null)) {
-            return "mend the listed problems, and repeat the command";
+        List<String> remedies = kafka == null ? List.of() : remedies(kafka);
+        if (!remedies.isEmpty()) {
+            return String.join("\n  Also, ", remedies);
         }
         for (PipelineRisks pipeline : pipelines) {
             String advice = pipeline.advice();
@@ -339,7 +351,7 @@ public final class Promotion {
     }
 
     private boolean isCopied(String stream) {
-        return risks.isSafe(stream) && !shortfalls.refusals.containsKey(stream);
+        return risks.isSafe(stream) && !shortfalls.refused.contains(stream);
     }
 
     private boolean isSafe() {
@@ -399,7 +411,8 @@ public final class Promotion {
                     .forEach(groups::add);
         }
         mirrors.forEach((stream, mirror) -> {
-            if (mirror.followsKafkaGroups() && !isCopied(stream)) {
+            // A shortfall may skip records, and has its own warning.
+            if (mirror.followsKafkaGroups() && !risks.isSafe(stream)) {
                 groups.add(new PromotionResult.Group("kafka:*", stream, false, null));
             }
         });

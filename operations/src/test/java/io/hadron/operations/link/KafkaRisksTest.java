@@ -66,6 +66,15 @@ class KafkaRisksTest {
         assertThat(beside("billing-v2", "billing-v2-changelog").isSafe(ORDERS)).isFalse();
     }
 
+    @Test
+    void eachCauseHasItsAdvice() {
+        var open = List.of(new KafkaFacts.Transaction("payer", "orders", 0, 5));
+        var busy = new KafkaFacts(List.of(), List.of(), group(1, 4).groups(), open, List.of(), "");
+        KafkaRisks risks = risks(true, busy, busy);
+        assertThat(risks.advice().toString()).contains("producers", "stop the group billing");
+        assertThat(risks.isAtRest("billing")).isFalse();
+    }
+
     private static KafkaRisks beside(String id, String topic) {
         var groups =
                 List.of(group(0, 4).groups().getFirst(), new KafkaFacts.Group(id, 0, List.of()));

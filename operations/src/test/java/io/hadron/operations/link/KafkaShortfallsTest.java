@@ -56,6 +56,13 @@ class KafkaShortfallsTest {
         assertThat(advice("", "", 10, 10)).contains("--delete-offsets");
     }
 
+    @Test
+    void eachCauseHasItsAdviceButARunningGroupKeepsItsOffsets() {
+        group(60, 90);
+        assertThat(advice("size: 1GiB", "size: 2GiB", 50, -1)).contains("anew", "--delete-offsets");
+        assertThat(found.advice(_ -> false)).singleElement().asString().contains("anew");
+    }
+
     private void group(long there, long here, KafkaGroupInfo.Member... members) {
         var reading = new KafkaFacts.Reading("orders", false, Map.of(0, there));
         var position =
@@ -89,6 +96,6 @@ class KafkaShortfallsTest {
                         "spec: {retention: {" + there + "}}",
                         List.of(10L),
                         List.of(retained)));
-        return found.refusals.get(ORDERS);
+        return found.refused.contains(ORDERS) ? found.advice(_ -> true).toString() : null;
     }
 }

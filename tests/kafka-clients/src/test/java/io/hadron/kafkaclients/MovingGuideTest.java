@@ -295,7 +295,9 @@ class MovingGuideTest {
                             "tried", Map.of(place("kept"), new OffsetAndMetadata(3)))
                     .all()
                     .get();
-            assertThat(move.run(4, "link promote kept").err())
+            CliRun refusal = move.run(4, "link promote kept");
+            assertThat(refusal.out()).contains("skipped").doesNotContain("MAY REPEAT");
+            assertThat(refusal.err())
                     .contains("tried is at 1 in Kafka's kept/0, but at 3 here", "--delete-offsets");
             client.deleteConsumerGroupOffsets("tried", Set.of(place("kept"))).all().get();
         }
