@@ -68,6 +68,9 @@ final class KafkaRisks {
                 warnings.add(new Omission("group", group.id(), StateTopics.DOUBT, left).line());
             }
         }
+        if (now.groupsProblem().isEmpty()) {
+            checkDeleted(now);
+        }
         Omission.of(now.omissions()).forEach(each -> warnings.add(each.line()));
     }
 
@@ -83,6 +86,27 @@ final class KafkaRisks {
     /** Returns the remedy for the first risk of each kind. */
     List<String> advice() {
         return List.copyOf(advice.values());
+    }
+
+    /** Kafka also drops the offsets of abandoned groups at any time, so this only warns. */
+    private void checkDeleted(KafkaFacts now) {
+        Map<Place, Map<Integer, Long>> gone = new HashMap<>(copied);
+        for (KafkaFacts.Group group : now.groups()) {
+            group.reads().forEach(each -> gone.remove(new Place(group.id(), each.topic())));
+        }
+        gone.forEach((place, offsets) -> {
+            if (!offsets.isEmpty()
+                    && mirrors.getOrDefault(place.topic(), List.of()).stream()
+                            .anyMatch(ComparedObject::followsKafkaGroups)) {
+                moving.add(place.group());
+                warnings.add(
+                        "Kafka has just deleted the offsets of the group "
+                                + place.group()
+                                + " on "
+                                + place.topic()
+                                + ", and their copies may stay here");
+            }
+        });
     }
 
     private void checkKnown(String problem) {

@@ -46,11 +46,12 @@ final class KafkaShortfalls {
     private final Map<Place, Long> offsetsHere = new HashMap<>();
     private final Set<String> runningHere = new HashSet<>();
 
+    /** The offsets of the groups without members, by stream. */
+    private final Map<String, List<Place>> idleHere = new HashMap<>();
+
     void find(Admin admin, String link, List<ComparedObject> mirrors, KafkaFacts clients) {
         try {
-            boolean followed =
-                    !clients.groups().isEmpty()
-                            && mirrors.stream().anyMatch(ComparedObject::followsKafkaGroups);
+            boolean followed = mirrors.stream().anyMatch(ComparedObject::followsKafkaGroups);
             index(clients, followed ? groups(admin) : List.of());
             mirrors.stream()
                     .gather(Gatherers.windowFixed(KafkaTopics.PAGE))
@@ -108,8 +109,13 @@ final class KafkaShortfalls {
                 runningHere.add(group.id());
             }
             for (KafkaGroupInfo.Position each : group.positions()) {
-                offsetsHere.put(
-                        new Place(group.id(), each.stream(), each.partition()), each.offset());
+                Place place = new Place(group.id(), each.stream(), each.partition());
+                offsetsHere.put(place, each.offset());
+                if (each.offset() >= 0
+                        && group.members().isEmpty()
+                        && clients.groupsProblem().isEmpty()) {
+                    idleHere.computeIfAbsent(each.stream(), _ -> new ArrayList<>()).add(place);
+                }
             }
         }
     }
@@ -122,6 +128,9 @@ final class KafkaShortfalls {
                     "the configs and first offsets of " + topic.name() + " are unknown",
                     "give the link's user Read and DescribeConfigs on the topic");
             return;
+        }
+        if (mirror.followsKafkaGroups()) {
+            checkOnlyHere(mirror.name(), topic.name());
         }
         SpecView here = mirror.spec();
         SpecView there = DocumentViews.of(topic.yaml()).spec();
@@ -171,6 +180,25 @@ final class KafkaShortfalls {
         }
     }
 
+    /** The copy of a deleted group looks like a group that began here, so this only warns. */
+    private void checkOnlyHere(String stream, String topic) {
+        Map<String, KafkaFacts.Reading> there = readers.getOrDefault(topic, Map.of());
+        for (Place place : idleHere.getOrDefault(stream, List.of())) {
+            KafkaFacts.Reading reading = there.get(place.group());
+            if (reading == null || !reading.offsets().containsKey(place.partition())) {
+                warnings.putIfAbsent(
+                        List.of(stream, "only here " + place.group()),
+                        "the group "
+                                + place.group()
+                                + " has an offset on "
+                                + topic
+                                + "/"
+                                + place.partition()
+                                + " here, but none in Kafka: if it is to begin anew, delete its offsets here");
+            }
+        }
+    }
+
     private void checkGroup(
             ComparedObject mirror,
             PartitionOffsets log,
@@ -187,9 +215,6 @@ final class KafkaShortfalls {
         long ahead =
                 Math.clamp(here, first, log.committedEnd())
                         - Math.clamp(there, first, log.committedEnd());
-        if (ahead > 0 && runningHere.contains(group) && !reading.assigned()) {
-            return; // The group has moved before its producers.
-        }
         String subject =
                 "the group "
                         + group
@@ -204,7 +229,12 @@ final class KafkaShortfalls {
                         + group
                         + " --topic "
                         + reading.topic();
-        if (here < 0 || ahead != 0) {
+        if (ahead > 0 && runningHere.contains(group) && !reading.assigned()) {
+            // The group has moved before its producers, or a trial uses its id.
+            warnings.putIfAbsent(
+                    List.of(mirror.name(), "ahead " + group),
+                    subject + ", but runs here and goes on from " + here);
+        } else if (here < 0 || ahead != 0) {
             refuse(
                     mirror,
                     "group " + group,

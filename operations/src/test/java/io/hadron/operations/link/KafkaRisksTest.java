@@ -75,6 +75,12 @@ class KafkaRisksTest {
         assertThat(risks.isAtRest("billing")).isFalse();
     }
 
+    @Test
+    void aDeletionDuringTheCopyIsNamed() {
+        KafkaRisks risks = risks(true, group(0, 4), facts());
+        assertThat(risks.warnings).singleElement().asString().contains("billing", "just deleted");
+    }
+
     private static KafkaRisks beside(String id, String topic) {
         var groups =
                 List.of(group(0, 4).groups().getFirst(), new KafkaFacts.Group(id, 0, List.of()));

@@ -52,6 +52,7 @@ class KafkaShortfallsTest {
         var member = new KafkaGroupInfo.Member("m", "c", "h", "");
         group(20, 90, member);
         assertThat(advice("", "", 10, 10)).isNull();
+        assertThat(found.warnings.values()).singleElement().asString().contains("goes on from 90");
         group(95, 90, member);
         assertThat(advice("", "", 10, 10)).contains("--delete-offsets");
     }
@@ -63,8 +64,25 @@ class KafkaShortfallsTest {
         assertThat(found.advice(_ -> false)).singleElement().asString().contains("anew");
     }
 
+    @Test
+    void aGroupThatKafkaLacksOnTheTopicIsNamed() {
+        group(new KafkaFacts.Reading("other", false, Map.of(0, 20L)), 90);
+        assertThat(advice("", "", 10, 10)).isNull();
+        assertThat(found.warnings.values()).singleElement().asString().contains("none in Kafka");
+    }
+
+    @Test
+    void anOffsetThatKafkaLacksInOnePartitionIsNamed() {
+        group(new KafkaFacts.Reading("orders", false, Map.of(1, 20L)), 90);
+        assertThat(advice("", "", 10, 10)).isNull();
+        assertThat(found.warnings.values()).singleElement().asString().contains("orders/0 here");
+    }
+
     private void group(long there, long here, KafkaGroupInfo.Member... members) {
-        var reading = new KafkaFacts.Reading("orders", false, Map.of(0, there));
+        group(new KafkaFacts.Reading("orders", false, Map.of(0, there)), here, members);
+    }
+
+    private void group(KafkaFacts.Reading reading, long here, KafkaGroupInfo.Member... members) {
         var position =
                 new KafkaGroupInfo.Position(
                         ORDERS, 0, here, null, new KafkaGroupInfo.Lag(0, 0, 0, 0, ""));
