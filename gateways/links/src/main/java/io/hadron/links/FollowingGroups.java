@@ -48,6 +48,7 @@ final class FollowingGroups implements ProgressSync {
     private record Install(MirrorProgress owner, ProgressInstall wire, List<Mirror> needed) {}
 
     private final SourceEnds ends;
+    private final DeletedGroups deleted = new DeletedGroups();
     private Map<Subject, Long> copiedNanos = Map.of();
     private volatile Map<ObjectId, List<String>> warnings = Map.of();
     private long renewNanos = System.nanoTime();
@@ -75,7 +76,10 @@ final class FollowingGroups implements ProgressSync {
         }
         try {
             if (!mirrors.isEmpty()) {
+                GroupCalls calls = new GroupCalls(host, door);
+                deleted.recall(calls, mirrors);
                 copy(host, source, mirrors);
+                deleted.finish(calls, mirrors);
             }
         } catch (HadronException e) {
             mirrors.forEach(

@@ -18,13 +18,14 @@ import io.hadron.links.kafka.KafkaLayout.Partition;
 import io.hadron.links.kafka.KafkaProblem;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,12 +168,11 @@ record KafkaLook(KafkaLinkSource connection, KafkaLayout layout) implements Sour
 
     @Override
     public Function<LedMirror, SourceProgress> progress(List<MirrorProgress> mirrors) {
-        KafkaGroupReader.Round round =
-                connection.groups.read(
-                        mirrors.stream()
-                                .map(each -> each.mirror.sourceName())
-                                .collect(Collectors.toSet()),
-                        layout);
+        Map<String, Set<String>> held = new HashMap<>();
+        for (MirrorProgress each : mirrors) {
+            held.computeIfAbsent(each.mirror.sourceName(), _ -> new HashSet<>()).addAll(each.held);
+        }
+        KafkaGroupReader.Round round = connection.groups.read(held, layout);
         KafkaLook after = new KafkaLook(connection, round.after());
         return led ->
                 new SourceProgress(

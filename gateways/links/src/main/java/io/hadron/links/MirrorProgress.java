@@ -38,6 +38,21 @@ final class MirrorProgress {
     /** By their subjects. */
     final SortedMap<String, String> problems = new TreeMap<>();
 
+    /** Whether this node has missed no deletion of a group in Kafka before this round. */
+    boolean watched;
+
+    /** Unless it is watched: the groups that have offsets on the mirror, and no members. */
+    final Set<String> held = new HashSet<>();
+
+    /** Whether {@link #held} is complete. */
+    boolean recalled;
+
+    /** The groups that have no offsets on Kafka's topic any more. */
+    final Set<String> gone = new HashSet<>();
+
+    /** Those of them whose copies this round has cleared. */
+    final Set<String> cleared = new HashSet<>();
+
     private final SortedSet<String> warnings = new TreeSet<>();
 
     /** The source's terms before the read, by partition. */
@@ -88,7 +103,9 @@ final class MirrorProgress {
         for (ProgressEntry entry : entries) {
             if (entry.getOwner() == ProgressOwner.OWNER_KAFKA_GROUP) {
                 String document = followers.documentOf(entry.getName());
-                missing.remove(document);
+                if (entry.getHead() >= 0) {
+                    missing.remove(document);
+                }
                 if (document != null || followers.spec().kafkaGroups()) {
                     offsets.computeIfAbsent(
                                     followers.localId(entry.getName()), _ -> new HashMap<>())
@@ -116,7 +133,12 @@ final class MirrorProgress {
                             mirror.sourceName()
                                     + " has no such group at the source, or the link's token may not view it"));
         }
-        offsets.forEach((id, known) -> addOffsets(chosen, id, known, sound, coordinator.isEmpty()));
+        offsets.forEach((id, known) -> {
+            addOffsets(chosen, id, known, sound, coordinator.isEmpty());
+            if (known.values().stream().allMatch(entry -> entry.getHead() < 0)) {
+                gone.add(id);
+            }
+        });
         return chosen;
     }
 
@@ -217,6 +239,14 @@ final class MirrorProgress {
                                         ? new KafkaGroupName(entry.getName()).toString()
                                         : entry.getName());
         subjects.add(subject);
+        if (kafka && gone.contains(entry.getName())) {
+            if (result.getLocal()) {
+                return; // The group exists only here, and has nothing to follow.
+            }
+            if (!result.hasFailure()) {
+                cleared.add(entry.getName());
+            }
+        }
         // Local groups work on a mirror as usual, unless a document asks them to follow.
         if (result.hasFailure()
                 && (!result.getLocal()

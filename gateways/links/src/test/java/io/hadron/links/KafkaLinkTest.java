@@ -268,6 +268,36 @@ class KafkaLinkTest {
                 .isEmpty();
     }
 
+    @Test
+    void aGroupThatKafkaDeletesUnseenGoesHereToo() throws Exception {
+        kafka.create("swept", 1);
+        kafka.create("beside", 1);
+        kafka.send("swept", 0, "none", "a");
+        var one = new OffsetAndMetadata(1);
+        var zero = new OffsetAndMetadata(0);
+        List.of("dropped", "halved", "staying").forEach(id -> kafka.commit(id, "swept", one));
+        mirror("swept");
+        mirror("beside");
+        site.awaitCaughtUp("swept");
+        site.awaitCaughtUp("beside");
+        Site.until(() -> hadron.committed("dropped", "swept").equals(Optional.of(one)));
+        hadron.commit("trial", "swept", one);
+        hadron.commit("halved", "beside", zero);
+
+        // A changed link forgets the groups, like a node that restarts.
+        disconnect("swept");
+        kafka.admin.deleteConsumerGroups(List.of("dropped", "halved")).all().get();
+        connect("swept");
+        Site.until(() ->
+                hadron.admin.listGroups().all().get().stream()
+                        .noneMatch(group -> group.groupId().equals("dropped")));
+        site.awaitCaughtUp("swept");
+        Site.until(() -> hadron.committed("halved", "swept").isEmpty());
+        assertThat(hadron.committed("halved", "beside")).contains(zero);
+        assertThat(hadron.committed("staying", "swept")).contains(one);
+        assertThat(hadron.committed("trial", "swept")).contains(one);
+    }
+
     private static String problemOf(String topic) {
         return site.status(topic, Probe.SOURCE_AND_PROGRESS).getFirst().problem();
     }

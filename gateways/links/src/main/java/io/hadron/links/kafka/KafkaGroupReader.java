@@ -1,9 +1,11 @@
 package io.hadron.links.kafka;
 
+import io.hadron.core.mirror.CopyState;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressOwner;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +53,13 @@ public final class KafkaGroupReader {
         this.lookup = lookup;
     }
 
-    /** Blocks. */
-    public Round read(Set<String> topics, KafkaLayout known) {
+    /**
+     * Blocks.
+     *
+     * @param held for each topic to read: groups of this cluster that Kafka may have deleted
+     */
+    public Round read(Map<String, Set<String>> held, KafkaLayout known) {
+        Set<String> topics = Set.copyOf(held.keySet());
         // Brokers without topic ids create this topic when they are asked for it.
         boolean mayAsk =
                 sawGroups
@@ -60,12 +67,13 @@ public final class KafkaGroupReader {
                                 .anyMatch(topic -> !topic.idText().isEmpty());
         List<String> watched = mayAsk ? List.of(OFFSETS_TOPIC) : List.of();
         KafkaLayout before = lookup.layout(watched, known.clusterId()::equals);
+        sawGroups |= !before.topic(OFFSETS_TOPIC).partitions().isEmpty();
         List<String> problems = new ArrayList<>();
         // In this order, an offset that lies within its log also lies within these bounds.
         List<KafkaLayout.Partition> logs =
                 topics.stream().flatMap(topic -> known.topic(topic).partitions().stream()).toList();
         var starts = lookup.bounds(logs, ListOffsetsRequest.EARLIEST_TIMESTAMP);
-        List<CommittedOffsets> answers = ask(before.brokers(), topics, problems);
+        List<CommittedOffsets> answers = ask(before.brokers(), held, problems);
         var ends = lookup.bounds(logs, ListOffsetsRequest.LATEST_TIMESTAMP);
         KafkaLayout after =
                 lookup.layout(
@@ -78,7 +86,9 @@ public final class KafkaGroupReader {
             problems.add("a partition of Kafka's " + OFFSETS_TOPIC + " has no steady leader");
         }
         Round round = new Round(new HashMap<>(), new HashMap<>(), new HashMap<>(), after);
+        Set<String> answered = new HashSet<>();
         for (CommittedOffsets answer : answers) {
+            answered.addAll(answer.groups);
             problems.addAll(answer.problems);
             answer.stable.forEach((key, value) -> {
                 var place = new TopicPartition(key.topic(), key.partition());
@@ -92,14 +102,18 @@ public final class KafkaGroupReader {
             if (!problems.isEmpty()) {
                 round.problems.put(topic, problems.getFirst());
             } else if (!round.problems.containsKey(topic)) {
-                addDeleted(round, topic);
+                Set<String> earlier = new HashSet<>(held.getOrDefault(topic, Set.of()));
+                earlier.retainAll(answered);
+                earlier.addAll(readers.getOrDefault(topic, Set.of()));
+                addDeleted(round, topic, earlier);
             }
         }
         return round;
     }
 
     private List<CommittedOffsets> ask(
-            List<BrokerAddress> brokers, Set<String> topics, List<String> problems) {
+            List<BrokerAddress> brokers, Map<String, Set<String>> held, List<String> problems) {
+        Set<String> topics = Set.copyOf(held.keySet());
         List<CommittedOffsets> answers = new ArrayList<>();
         for (var call :
                 brokers.stream()
@@ -112,18 +126,27 @@ public final class KafkaGroupReader {
                 problems.add(KafkaProblem.of(e).text());
             }
         }
-        Set<String> unlisted = new TreeSet<>();
-        topics.forEach(topic -> unlisted.addAll(readers.getOrDefault(topic, Set.of())));
+        Set<String> seen = new HashSet<>();
+        topics.forEach(topic -> seen.addAll(readers.getOrDefault(topic, Set.of())));
+        Set<String> unlisted = new TreeSet<>(seen);
+        sawGroups |= answers.stream().anyMatch(answer -> !answer.groups.isEmpty());
+        // The first search for a coordinator would create Kafka's topic of offsets.
+        if (sawGroups) {
+            held.values().forEach(unlisted::addAll);
+        }
         for (CommittedOffsets answer : answers) {
             answer.groups.forEach(unlisted::remove);
-            sawGroups |= !answer.groups.isEmpty();
         }
         for (Iterator<String> groups = unlisted.iterator();
                 groups.hasNext() && problems.isEmpty(); ) {
+            String group = groups.next();
             try {
-                answers.add(find(brokers.getFirst(), groups.next(), topics));
+                answers.add(find(brokers.getFirst(), group, topics));
             } catch (KafkaProblem e) {
-                problems.add(e.text());
+                // The link's user needs no right on a group that began in this cluster.
+                if (seen.contains(group) || e.state() != CopyState.REFUSED) {
+                    problems.add(e.text());
+                }
             }
         }
         return answers;
@@ -151,12 +174,12 @@ public final class KafkaGroupReader {
     }
 
     /** People delete a group to read a topic again. Its copied offsets would prevent that. */
-    private void addDeleted(Round round, String topic) {
+    private void addDeleted(Round round, String topic, Set<String> earlier) {
         Set<String> present =
                 round.offsets.getOrDefault(topic, List.of()).stream()
                         .map(ProgressEntry::getName)
                         .collect(Collectors.toSet());
-        for (String group : readers.getOrDefault(topic, Set.of())) {
+        for (String group : earlier) {
             if (!present.contains(group)) {
                 add(
                         round,
