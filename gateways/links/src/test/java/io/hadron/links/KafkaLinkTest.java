@@ -401,5 +401,6 @@ class KafkaLinkTest {
         site.apply("Stream", "faulty", "mirror: {link: faulty, topic: open}");
         assertThat(site.awaitRows("faulty", row -> row.problem().contains(cause)).problem())
                 .doesNotContain("guess", PASSWORD);
+        site.delete("faulty");
     }
 }
