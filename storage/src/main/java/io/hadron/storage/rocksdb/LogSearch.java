@@ -62,6 +62,7 @@ final class LogSearch {
     /** See {@link io.hadron.storage.Store#retentionOffset}. */
     long retentionOffset(StoredLog log, RetentionPolicy policy, long notBeyond)
             throws RocksDBException {
+        long replacements = log.publishedReplacements;
         LogBounds bounds = log.bounds();
         ThinnedPart thinned = log.publishedThinned;
         long keep = bounds.lowMark();
@@ -75,10 +76,11 @@ final class LogSearch {
                 LogCursor.ofPositions(engine, log.group, bounds.lowMark(), bounds.end())) {
             long surplus = bounds.sizeBytes() - policy.maxBytes();
             boolean exceeds = surplus > 0 && cursor.seek(bounds.lowMark());
+            long from = keep;
             if (exceeds && thinned != null && cursor.position() <= thinned.to()) {
-                long from = ThinnedSearch.keptFrom(log, thinned, bounds, cursor, policy.maxBytes());
-                // A replacement in between has made the log smaller. The next search sees that.
-                keep = thinned.equals(log.publishedThinned) ? Math.max(keep, from) : keep;
+                from =
+                        ThinnedSearch.keptFrom(
+                                log, thinned, replacements, bounds, cursor, policy.maxBytes());
             } else if (exceeds) {
                 long mustGo = cursor.position() - cursor.readHead() + surplus;
                 long base =
@@ -87,7 +89,11 @@ final class LogSearch {
                                 bounds.lowMark(),
                                 bounds.end(),
                                 (at, bytes) -> at.position() - bytes >= mustGo);
-                keep = Math.max(keep, base < 0 ? bounds.end() : base);
+                from = base < 0 ? bounds.end() : base;
+            }
+            // A replacement in between has made the log smaller. The next search sees that.
+            if (replacements == log.replacements.get()) {
+                keep = Math.max(keep, from);
             }
             if (keep > notBeyond) {
                 keep = cursor.seekBefore(notBeyond) ? cursor.lastOffset() + 1 : bounds.lowMark();

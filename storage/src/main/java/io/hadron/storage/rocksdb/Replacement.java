@@ -98,6 +98,7 @@ final class Replacement {
     /** Adds the prepared changes to a commit. */
     void write(Changes changes, PayloadWriter payloads, Batches batches)
             throws RocksDBException, IOException {
+        log.replacements.incrementAndGet();
         // Single deletions: thousands of deleted ranges would slow down every read.
         for (byte[] key : deletedKeys) {
             changes.delete(Changes.LOG, key);

@@ -2,6 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.LogBounds;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -21,6 +22,12 @@ final class StoredLog {
     volatile @Nullable ThinnedPart publishedThinned;
 
     volatile ThinnedSearch.@Nullable Measured measured;
+
+    /** Counts each replacement before the database shows it. */
+    final AtomicLong replacements = new AtomicLong();
+
+    /** The {@link #replacements} that the published size includes. It is published last. */
+    volatile long publishedReplacements;
 
     // The following fields belong to the writer thread.
     long lowMark;
@@ -92,6 +99,7 @@ final class StoredLog {
     void publish() {
         publishedThinned = thinned;
         published = new LogBounds(lowMark, end, sizeBytes());
+        publishedReplacements = replacements.get();
     }
 
     long sizeBytes() {

@@ -11,18 +11,26 @@ final class ThinnedSearch {
     /**
      * The true size of a thinned part from a batch on. It spares the next search the whole walk.
      */
-    record Measured(ThinnedPart part, long offset, long bytes) {}
+    record Measured(ThinnedPart part, long replacements, long offset, long bytes) {}
 
     private ThinnedSearch() {}
 
     /** Returns the offset from which the batches fit into the limit. */
     static long keptFrom(
-            StoredLog log, ThinnedPart part, LogBounds bounds, LogCursor cursor, long maxBytes)
+            StoredLog log,
+            ThinnedPart part,
+            long replacements,
+            LogBounds bounds,
+            LogCursor cursor,
+            long maxBytes)
             throws RocksDBException {
         long keep = bounds.lowMark();
         Measured known = log.measured;
         long thinned =
-                known != null && known.part.equals(part) && known.offset == keep
+                known != null
+                                && known.part.equals(part)
+                                && known.replacements == replacements
+                                && known.offset == keep
                         ? known.bytes
                         : measure(cursor, keep, part);
         long total =
@@ -33,7 +41,7 @@ final class ThinnedSearch {
             thinned -= cursor.position() <= part.to() ? bytes : 0;
             keep = cursor.lastOffset() + 1;
         }
-        log.measured = new Measured(part, keep, thinned);
+        log.measured = new Measured(part, replacements, keep, thinned);
         return keep;
     }
 

@@ -79,6 +79,28 @@ class ReplacedSpaceTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLimitOfSizeWaitsForTheSizeAfterAReplacement(boolean thinned) throws Exception {
+        Fixture fixture = new Fixture(dir.resolve("data"));
+        try (RocksStore store = fixture.create()) {
+            fixture.append(store, 1, BATCHES, 939);
+            if (thinned) {
+                fixture.write(store, new StoreOp.SetSize(1, 5, 5_000));
+            }
+            // The writer never publishes to this second view of the log.
+            StoredLog log = LogTable.recover(store.engine()).getOrCreate(1);
+            LogSearch search = new LogSearch(store.engine());
+            RetentionPolicy limit = RetentionPolicy.bySize(110_000);
+            assertThat(search.retentionOffset(log, limit, BATCHES)).isEqualTo(10);
+
+            log.replacements.incrementAndGet();
+            replace(fixture, store, List.of(Batches.of(10, BATCHES - 10, 10, 0, new Random(1))));
+
+            assertThat(search.retentionOffset(log, limit, BATCHES)).isZero();
+        }
+    }
+
     private static void replace(Fixture fixture, RocksStore store, List<ByteBuffer> batches)
             throws InterruptedException {
         fixture.write(store, new StoreOp.Replace(1, batches));
