@@ -25,6 +25,12 @@ record ConfigChange(byte type, String resource, List<Step> steps, boolean replac
 
     /** Returns the explicit configs after the steps. Refuses with an {@code ApiException}. */
     SortedMap<String, String> applyTo(Map<String, String> explicit, ConfigKeys keys) {
+        return applyTo(explicit, Map.of(), keys);
+    }
+
+    /** As above. A list that is not set grows or shrinks from its inherited value. */
+    SortedMap<String, String> applyTo(
+            Map<String, String> explicit, Map<String, String> inherited, ConfigKeys keys) {
         if (!Refusals.repeated(steps, Step::name).isEmpty()) {
             throw new InvalidRequestException("the request names a config twice");
         }
@@ -40,11 +46,8 @@ record ConfigChange(byte type, String resource, List<Step> steps, boolean replac
             } else if (step.operation() == OpType.SET) {
                 next.put(name, keys.checked(name, value));
             } else if (keys.key(name).type == ConfigDef.Type.LIST) {
-                Set<String> items =
-                        new LinkedHashSet<>(
-                                items(
-                                        next.getOrDefault(
-                                                name, keys.defaults().getOrDefault(name, ""))));
+                String unset = inherited.getOrDefault(name, keys.defaults().getOrDefault(name, ""));
+                Set<String> items = new LinkedHashSet<>(items(next.getOrDefault(name, unset)));
                 items(value)
                         .forEach(step.operation() == OpType.APPEND ? items::add : items::remove);
                 next.put(name, keys.checked(name, String.join(",", items)));

@@ -194,6 +194,21 @@ class TopicConfigsTest {
     }
 
     @Test
+    void aListChangesFromItsInheritedValue() {
+        var defaults = new TopicLabels(Map.of(), pairs("cleanup.policy=compact retention.ms=5000"));
+        TopicConfigs table =
+                new TopicConfigs(StreamSpec.standard(), new Labels(defaults.labels()), MAPPING)
+                        .with(Map.of());
+
+        assertThat(change(table, OpType.APPEND, "cleanup.policy=compact").spec().retention())
+                .isEqualTo(Retention.COMPACTED);
+        assertThat(change(table, OpType.SUBTRACT, "cleanup.policy=delete").spec().retention())
+                .isEqualTo(Retention.COMPACTED);
+        assertThat(change(table, OpType.APPEND, "cleanup.policy=delete").explicit())
+                .containsEntry("cleanup.policy", "compact,delete");
+    }
+
+    @Test
     void aShortMaximumLagOverridesTheDefaultMinimum() {
         TopicConfigs first =
                 change(PLAIN, OpType.SET, "cleanup.policy=compact max.compaction.lag.ms=60000");
