@@ -29,6 +29,8 @@ final class ProtoCheck {
     void message(Descriptor type, CodedInputStream in, int depth) throws IOException {
         ValueFormat.checkDepth(depth);
         charge(MESSAGE_BYTES + 8L * type.toProto().getOneofDeclCount());
+        // This bounds time: the printer visits each declared field, even of an empty message.
+        charge(type.toProto().getFieldCount());
         if (type.getFullName().equals("google.protobuf.Any")) {
             any(in, depth);
             return;

@@ -174,6 +174,17 @@ class FormatsTest {
     }
 
     @Test
+    void protobufCountsTheFieldsThatAreNotSet() {
+        StringBuilder wide = new StringBuilder("message M { repeated M m = 1;");
+        for (int i = 2; i <= 3_000; i++) {
+            wide.append(" optional bool f").append(i).append(" = ").append(i).append(';');
+        }
+        schemas.put("1", "PROTOBUF", wide + " }");
+        assertThat(schemas.json(1, "00 1001")).contains("'f2':true");
+        assertThat(schemas.cause(1, "00" + "0a00".repeat(2_000))).contains("too much memory");
+    }
+
+    @Test
     void jsonKeepsItsNumbersOnOneLine() {
         schemas.put("1", "JSON", "{}", "never read");
         assertThat(schemas.json(1, Schemas.hex("{\n\"a\": [1.10, 1e999, \"\\u00e9\"]}")))
