@@ -2,7 +2,11 @@ package io.hadron.operations.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,14 +20,33 @@ import org.apache.avro.io.DecoderFactory;
  * the whole value first, and takes limits only for the whole process.
  */
 final class AvroValues implements ValueFormat {
+    private static final JsonFactory SCHEMAS =
+            JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
+
     private final Schema root;
 
-    AvroValues(SchemaTexts texts) {
+    AvroValues(SchemaTexts texts) throws IOException {
+        checkNames(texts.root());
+        for (String text : texts.references().values()) {
+            checkNames(text);
+        }
         // Registries hold schemas that older, more lenient parsers have accepted.
         Schema.Parser parser =
                 new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
         texts.references().values().stream().distinct().forEach(parser::parse);
         root = parser.parse(texts.root());
+    }
+
+    private static void checkNames(String schema) throws IOException {
+        try (JsonParser in = SCHEMAS.createParser(schema)) {
+            for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
+                String key = in.currentName();
+                if (token == JsonToken.VALUE_STRING
+                        && ("name".equals(key) || "namespace".equals(key))) {
+                    ValueFormat.checkName(in.getTextLength());
+                }
+            }
+        }
     }
 
     @Override

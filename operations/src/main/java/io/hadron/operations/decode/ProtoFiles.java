@@ -3,6 +3,8 @@ package io.hadron.operations.decode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.DescriptorProtos;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -55,6 +57,8 @@ final class ProtoFiles {
                         ? FileDescriptorProto.newBuilder()
                                 .mergeFrom(Base64.getDecoder().decode(text))
                         : ProtoText.parse(name, text);
+        file.clearService();
+        checkNames(file.getPackage().length(), file.getMessageTypeList(), file.getEnumTypeList());
         List<String> names = List.copyOf(file.getDependencyList());
         file.setName(name).clearDependency().clearPublicDependency().clearWeakDependency();
         List<FileDescriptor> imports = new ArrayList<>();
@@ -70,6 +74,19 @@ final class ProtoFiles {
             return FileDescriptor.buildFrom(file.build(), imports.toArray(FileDescriptor[]::new));
         } catch (DescriptorValidationException e) {
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static void checkNames(
+            int scopeChars, List<DescriptorProto> messages, List<EnumDescriptorProto> enums)
+            throws Undecodable {
+        ValueFormat.checkName(scopeChars);
+        for (EnumDescriptorProto each : enums) {
+            ValueFormat.checkName(scopeChars + 1 + each.getName().length());
+        }
+        for (DescriptorProto each : messages) {
+            int chars = scopeChars + 1 + each.getName().length();
+            checkNames(chars, each.getNestedTypeList(), each.getEnumTypeList());
         }
     }
 

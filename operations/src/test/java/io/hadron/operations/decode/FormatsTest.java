@@ -185,6 +185,20 @@ class FormatsTest {
     }
 
     @Test
+    void aNameThatEachMemberRepeatsIsBounded() {
+        String half = "n".repeat(300);
+        schemas.put("1", "PROTOBUF", "package " + half + "; message M {}");
+        assertThat(schemas.json(1, "00")).isEqualTo("{}");
+        schemas.put("2", "PROTOBUF", "package " + half + "; message " + half + " {}");
+        assertThat(schemas.cause(2, "00")).contains("500 characters");
+        String fixed = "/* a comment */ {'type':'fixed','size':1,'name':'F','namespace':'" + half;
+        schemas.put("3", "AVRO", fixed + "'}");
+        assertThat(schemas.json(3, "00")).isEqualTo("'AA=='");
+        schemas.put("4", "AVRO", fixed + half + "'}");
+        assertThat(schemas.cause(4, "00")).contains("500 characters");
+    }
+
+    @Test
     void jsonKeepsItsNumbersOnOneLine() {
         schemas.put("1", "JSON", "{}", "never read");
         assertThat(schemas.json(1, Schemas.hex("{\n\"a\": [1.10, 1e999, \"\\u00e9\"]}")))
