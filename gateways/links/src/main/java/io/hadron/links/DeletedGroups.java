@@ -42,15 +42,14 @@ final class DeletedGroups {
         }
     }
 
-    /** Ends a round: deletes the groups that it has left without any offset. */
-    void finish(GroupCalls calls, List<MirrorProgress> mirrors) {
+    /** Ends a round: notes the mirrors for which no deletion is open. */
+    void finish(List<MirrorProgress> mirrors) {
         for (MirrorProgress each : mirrors) {
-            boolean dropped = each.cleared.stream().allMatch(id -> dropIfEmpty(calls, id));
             boolean complete =
                     each.problems.isEmpty()
                             ? (each.watched || each.recalled)
                             : (each.watched && each.gone.isEmpty());
-            if (dropped && complete) {
+            if (complete) {
                 watched.put(each.mirror.stream().id(), each.mirror.partitions());
             }
         }
@@ -90,27 +89,5 @@ final class DeletedGroups {
                 mirror.held.add(group.getId());
             }
         }
-    }
-
-    /** Returns false if a later round must try again. */
-    private static boolean dropIfEmpty(GroupCalls calls, String id) {
-        ControlGroup home =
-                KafkaGroupStream.partition(calls.metadata(), KafkaGroupStream.partitionOf(id));
-        if (home == null) {
-            return false;
-        }
-        KafkaNodeResponse answer =
-                calls.ask(home.leader(), KafkaNodeRequest.newBuilder().setDescribe(id));
-        if (answer.getPage().getGroupsList().stream().anyMatch(DeletedGroups::isEmpty)) {
-            answer = calls.ask(home.leader(), KafkaNodeRequest.newBuilder().setDelete(id));
-        }
-        return !answer.hasFailure();
-    }
-
-    private static boolean isEmpty(KafkaGroupState group) {
-        return group.getMembersCount() == 0
-                && group.getStreamsList().stream()
-                        .flatMap(stream -> stream.getPartitionsList().stream())
-                        .allMatch(position -> position.getOffset() < 0);
     }
 }

@@ -79,7 +79,7 @@ final class FollowingGroups implements ProgressSync {
                 GroupCalls calls = new GroupCalls(host, door);
                 deleted.recall(calls, mirrors);
                 copy(host, source, mirrors);
-                deleted.finish(calls, mirrors);
+                deleted.finish(mirrors);
             }
         } catch (HadronException e) {
             mirrors.forEach(

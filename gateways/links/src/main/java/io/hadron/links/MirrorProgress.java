@@ -50,9 +50,6 @@ final class MirrorProgress {
     /** The groups that have no offsets on Kafka's topic any more. */
     final Set<String> gone = new HashSet<>();
 
-    /** Those of them whose copies this round has cleared. */
-    final Set<String> cleared = new HashSet<>();
-
     private final SortedSet<String> warnings = new TreeSet<>();
 
     /** The source's terms before the read, by partition. */
@@ -239,14 +236,10 @@ final class MirrorProgress {
                                         ? new KafkaGroupName(entry.getName()).toString()
                                         : entry.getName());
         subjects.add(subject);
-        if (kafka && gone.contains(entry.getName())) {
-            if (result.getLocal()) {
-                return; // The group exists only here, and has nothing to follow.
-            }
-            if (!result.hasFailure()) {
-                cleared.add(entry.getName());
-            }
+        if (kafka && gone.contains(entry.getName()) && result.getLocal()) {
+            return; // The group exists only here, and has nothing to follow.
         }
+
         // Local groups work on a mirror as usual, unless a document asks them to follow.
         if (result.hasFailure()
                 && (!result.getLocal()

@@ -269,7 +269,7 @@ class KafkaLinkTest {
     }
 
     @Test
-    void aGroupThatKafkaDeletesUnseenGoesHereToo() throws Exception {
+    void aGroupThatKafkaDeletesUnseenLosesItsCopiedOffsets() throws Exception {
         kafka.create("swept", 1);
         kafka.create("beside", 1);
         kafka.send("swept", 0, "none", "a");
@@ -288,9 +288,7 @@ class KafkaLinkTest {
         disconnect("swept");
         kafka.admin.deleteConsumerGroups(List.of("dropped", "halved")).all().get();
         connect("swept");
-        Site.until(() ->
-                hadron.admin.listGroups().all().get().stream()
-                        .noneMatch(group -> group.groupId().equals("dropped")));
+        Site.until(() -> hadron.committed("dropped", "swept").isEmpty());
         site.awaitCaughtUp("swept");
         Site.until(() -> hadron.committed("halved", "swept").isEmpty());
         assertThat(hadron.committed("halved", "beside")).contains(zero);
