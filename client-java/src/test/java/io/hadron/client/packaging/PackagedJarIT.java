@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,25 @@ class PackagedJarIT {
                             "META-INF/native/libio_hadron_shaded_netty_tcnative_osx_x86_64.jnilib",
                             "META-INF/native/libio_hadron_shaded_netty_tcnative_osx_aarch_64.jnilib",
                             "META-INF/native/io_hadron_shaded_netty_tcnative_windows_x86_64.dll");
+        }
+    }
+
+    /** A node has these classes in two jars, and may load either copy. */
+    @Test
+    void theClassesSharedWithTheServerNameNoRelocatedClass() throws IOException {
+        try (JarFile jar = new JarFile(jar().toFile())) {
+            List<JarEntry> shared =
+                    jar.stream()
+                            .filter(entry -> entry.getName().startsWith("io/hadron/proto/"))
+                            .toList();
+            assertThat(shared).isNotEmpty();
+            for (JarEntry entry : shared) {
+                String code =
+                        new String(
+                                jar.getInputStream(entry).readAllBytes(),
+                                StandardCharsets.ISO_8859_1);
+                assertThat(code.contains("io/hadron/shaded/")).as(entry.getName()).isFalse();
+            }
         }
     }
 

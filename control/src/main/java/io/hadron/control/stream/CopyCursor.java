@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import com.google.protobuf.ByteString;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.HeapPayload;
@@ -207,11 +208,14 @@ final class CopyCursor {
                 .setPurgeMark(marks().purge())
                 .setTerm(partition.log().term())
                 .setLineage(
-                        Lineage.encode(
-                                isDense()
-                                        ? new Lineage(
-                                                cleanEnd, step.origins, partition.firstOffset())
-                                        : null))
+                        ByteString.copyFrom(
+                                Lineage.encode(
+                                        isDense()
+                                                ? new Lineage(
+                                                        cleanEnd,
+                                                        step.origins,
+                                                        partition.firstOffset())
+                                                : null)))
                 .setNeverWritten(
                         partition.log().committedEnd() == 0
                                 && partition.log().originIndex().hasLineage())

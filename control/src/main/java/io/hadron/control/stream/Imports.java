@@ -78,7 +78,10 @@ public final class Imports {
         try {
             refusal =
                     refusal == null
-                            ? appendAll(batches, Lineage.decode(request.getLineage()), writes)
+                            ? appendAll(
+                                    batches,
+                                    Lineage.decode(request.getLineage().toByteArray()),
+                                    writes)
                             : refusal;
         } catch (RuntimeException e) {
             refusal =

@@ -65,7 +65,7 @@ public final class MirrorWrites {
         SchemaObject.StreamInfo stream = partition.post().metadata().stream(place.stream());
         boolean dense = (stream == null ? partition.spec() : stream.spec()).isDense();
         try {
-            if (dense == (Lineage.decode(lineage) != null)) {
+            if (dense == (Lineage.decode(lineage.toByteArray()) != null)) {
                 return null;
             }
         } catch (IllegalArgumentException e) {

@@ -32,7 +32,8 @@ class DenseCopyTest {
     private final TrioClient reader = new TrioClient(mirror);
 
     private static ByteString lineage(long cleanEnd, Origins.Run... runs) {
-        return Lineage.encode(new Lineage(cleanEnd, new Origins(List.of(runs))));
+        return ByteString.copyFrom(
+                Lineage.encode(new Lineage(cleanEnd, new Origins(List.of(runs)))));
     }
 
     @Test

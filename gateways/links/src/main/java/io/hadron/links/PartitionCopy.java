@@ -1,5 +1,6 @@
 package io.hadron.links;
 
+import com.google.protobuf.ByteString;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
@@ -214,7 +215,9 @@ final class PartitionCopy {
             Payload batches = host.buffers().allocate(part.bytes().remaining());
             batches.bytes().put(0, part.bytes(), part.bytes().position(), batches.size());
             appendInAttempt(
-                    request().setTerm(stored.getTerm()).setLineage(Lineage.encode(part.lineage())),
+                    request()
+                            .setTerm(stored.getTerm())
+                            .setLineage(ByteString.copyFrom(Lineage.encode(part.lineage()))),
                     batches,
                     part.done());
             if (takesTrims) {

@@ -1,6 +1,5 @@
 package io.hadron.proto.batch;
 
-import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,14 +37,13 @@ public record Lineage(long cleanEnd, Origins origins, long start) {
     }
 
     /** Returns {format int8, cleanEnd int64, start int64, origins}, or no bytes for null. */
-    public static ByteString encode(@Nullable Lineage lineage) {
+    public static byte[] encode(@Nullable Lineage lineage) {
         if (lineage == null) {
-            return ByteString.EMPTY;
+            return new byte[0];
         }
         byte[] runs = lineage.origins.encode();
         ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + runs.length);
-        return ByteString.copyFrom(
-                out.put(FORMAT).putLong(lineage.cleanEnd).putLong(lineage.start).put(runs).flip());
+        return out.put(FORMAT).putLong(lineage.cleanEnd).putLong(lineage.start).put(runs).array();
     }
 
     /**
@@ -53,13 +51,13 @@ public record Lineage(long cleanEnd, Origins origins, long start) {
      *
      * @throws IllegalArgumentException if the bytes are malformed
      */
-    public static @Nullable Lineage decode(ByteString bytes) {
-        return bytes.isEmpty() ? null : read(bytes.asReadOnlyByteBuffer());
+    public static @Nullable Lineage decode(byte[] bytes) {
+        return bytes.length == 0 ? null : read(ByteBuffer.wrap(bytes));
     }
 
     /** Returns a control batch that precedes entries between replicas. No log stores it. */
     public ByteBuffer toBatch() {
-        return ControlBatch.of(ControlBatch.LINEAGE, encode(this).toByteArray(), 0);
+        return ControlBatch.of(ControlBatch.LINEAGE, encode(this), 0);
     }
 
     /**

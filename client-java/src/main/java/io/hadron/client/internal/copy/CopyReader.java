@@ -207,7 +207,7 @@ public final class CopyReader implements AutoCloseable {
             ByteBuffer batches = frame.bytes().slice(frame.payloadStart(), bytes);
             Lineage lineage;
             try {
-                lineage = Lineage.decode(header.getLineage());
+                lineage = Lineage.decode(header.getLineage().toByteArray());
                 if (header.getOffset() != next
                         || CopiedBatches.convert(batches, next) != header.getNext()) {
                     throw new FrameException("a push does not continue the copy at offset " + next);

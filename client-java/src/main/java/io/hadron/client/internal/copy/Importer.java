@@ -1,5 +1,6 @@
 package io.hadron.client.internal.copy;
 
+import com.google.protobuf.ByteString;
 import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
@@ -146,7 +147,7 @@ public final class Importer {
                         Method.IMPORT,
                         ImportRequest.newBuilder()
                                 .setGroup(to.group())
-                                .setLineage(Lineage.encode(request.lineage))
+                                .setLineage(ByteString.copyFrom(Lineage.encode(request.lineage)))
                                 .build(),
                         request.batches.stream().map(ByteBuffer::duplicate).toList(),
                         lane.requestTimeout(),

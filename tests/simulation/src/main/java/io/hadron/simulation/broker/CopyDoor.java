@@ -1,5 +1,6 @@
 package io.hadron.simulation.broker;
 
+import com.google.protobuf.ByteString;
 import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.consumer.ProgressReader;
 import io.hadron.control.consumer.StateCalls;
@@ -61,7 +62,7 @@ public record CopyDoor(Broker broker, long group) {
                 ImportRequest.newBuilder()
                         .setGroup(group)
                         .setTerm(term)
-                        .setLineage(Lineage.encode(lineage))
+                        .setLineage(ByteString.copyFrom(Lineage.encode(lineage)))
                         .setTimeoutMs(TIMEOUT_MS)
                         .build();
         atPartition(

@@ -61,7 +61,7 @@ public final class SavedLog {
                 CopiedBatches.save(
                                 pushed, proof, settled, end.end(), end.open()::contains, this::add)
                         .tracing(
-                                Lineage.decode(header.getLineage()),
+                                Lineage.decode(header.getLineage().toByteArray()),
                                 header.getOffset(),
                                 Math.min(end.end(), header.getNext()));
     }

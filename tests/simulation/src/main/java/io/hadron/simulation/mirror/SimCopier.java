@@ -270,7 +270,7 @@ final class SimCopier {
             broker.life()
                     .run(() -> {
                         pushed = batches;
-                        lineage = Lineage.decode(header.getLineage());
+                        lineage = Lineage.decode(header.getLineage().toByteArray());
                         step(
                                 new CopyInput.Pushed(
                                         attempt,
