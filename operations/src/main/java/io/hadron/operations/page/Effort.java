@@ -11,6 +11,10 @@ public final class Effort {
     private static final long MOST_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long MOST_READ_BYTES = 64L << 20;
     private static final long MOST_HELD_BYTES = 8L << 20;
+
+    /** A larger batch gets less room for a copy, since idle publishers keep part of the memory. */
+    private static final long MOST_WITH_COPY_BYTES = 20L << 20;
+
     private static final int HOLD_RETRIES = 100;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -52,7 +56,9 @@ public final class Effort {
 
             @Override
             public boolean tryTake(long bytes) {
-                long copy = Math.min(bytes, MOST_HELD_BYTES);
+                long copy =
+                        Math.clamp(
+                                MOST_WITH_COPY_BYTES - bytes, 0, Math.min(bytes, MOST_HELD_BYTES));
                 boolean taken = memory.tryTake(bytes + copy);
                 memory.give(taken ? copy : 0);
                 return taken;

@@ -12,6 +12,9 @@ public final class ReadBuffers implements ReadMemory, AutoCloseable {
     /** Holds a record of 8 MiB with its framing. */
     private static final int LARGEST_BATCH = 9 << 20;
 
+    /** Holds 16 MiB with their framing, and fits an event stream beside the idle publishers. */
+    private static final int LARGEST_UNPACKED = (16 << 20) + (64 << 10);
+
     private final MemoryBudget budget;
     private final long ceiling;
     private final long fullBytes;
@@ -49,7 +52,7 @@ public final class ReadBuffers implements ReadMemory, AutoCloseable {
     /** Both forms share the room, so the 16 MiB that Kafka's producers may pack into 1 MiB fit. */
     @Override
     public int largestUnpacked(int packedBytes) {
-        return 2 * LARGEST_BATCH - packedBytes;
+        return Math.min(LARGEST_UNPACKED, 2 * LARGEST_BATCH - packedBytes);
     }
 
     @Override

@@ -97,13 +97,17 @@ class RecordLimitsTest {
     }
 
     @Test
-    void aBatchThatUnpacksTo16MibIsRead() {
+    void aBatchThatUnpacksTo16MibIsReadBesideIdlePublishers() {
         TestStream stream = TestStream.of("maxRecordSize: 20MiB");
+        for (int seconds = 100; seconds < 200; seconds++) {
+            stream.lines("timeout=" + seconds + "s", "{\"value\":1}").ok();
+        }
         for (Compression codec : List.of(Compression.LZ4, Compression.ZSTD)) {
             String query = "preview=3&from=" + stream.add(0, "a");
             stream.add(List.of(event(0, "x".repeat(16 * MIB))), PACKED.withCompression(codec));
             assertThat(stream.all(query)).containsExactly("a", "xxx");
-            try (Http.Events events = stream.node().http().events(stream.path(query))) {
+            try (Http.Events events =
+                    stream.node().http().events(stream.path(query + "&count=2"))) {
                 assertThat(Stream.generate(() -> FollowTest.value(events)).limit(2))
                         .containsExactly("a", "xxx");
             }
