@@ -70,6 +70,12 @@ public final class SimOrderClient {
                 });
     }
 
+    /** For a further client of a partition, which would repeat the first one's producer ids. */
+    public SimOrderClient withoutProducers() {
+        lastProducer = PRODUCERS;
+        return this;
+    }
+
     /** From here on, every message is acked and every transaction commits. */
     public void behave() {
         behaving = true;

@@ -66,6 +66,7 @@ final class Route {
                             around.forClient(),
                             orders,
                             new SimOrderClient.Targets(partition, null, null))
+                    .withoutProducers()
                     .write();
         }
         if (impostor == null) {
