@@ -10,6 +10,7 @@ import io.hadron.core.survival.Hazard;
 import io.hadron.server.fixture.InProcessNode;
 import io.hadron.server.node.ControllerRecovery;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** The ways in which a hazard comes, with the operator's steps from the guides. */
@@ -125,7 +126,11 @@ enum Play {
     }
 
     private static void deleteKeys(User user) {
-        for (String key : Set.copyOf(user.records("$").findValuesAsText("key"))) {
+        Set<String> keys = new LinkedHashSet<>(user.records("$").findValuesAsText("key"));
+        if (!keys.isEmpty()) {
+            keys.add(User.LAST_KEY);
+        }
+        for (String key : keys) {
             user.post("/streams/default/$/records?delete=true&key=" + key, "");
         }
     }

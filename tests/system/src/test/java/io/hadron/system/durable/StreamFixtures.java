@@ -120,7 +120,9 @@ final class StreamFixtures {
         if (answer.statusCode() == 409) {
             return Fate.REPORTED;
         }
-        assertThat(User.json(answer).findValuesAsText("key")).isEqualTo(keys);
+        assertThat(User.json(answer).findValuesAsText("key"))
+                .filteredOn(key -> !key.equals(User.LAST_KEY))
+                .isEqualTo(keys);
         return Fate.KEPT;
     }
 

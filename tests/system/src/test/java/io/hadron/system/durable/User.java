@@ -6,6 +6,7 @@ import static io.hadron.server.fixture.InProcessBroker.unchecked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.hadron.client.HadronClient;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.Admin;
@@ -23,6 +24,12 @@ import java.util.stream.Stream;
 final class User {
     static final String COMPACTED =
             "retention: {compact: true, compactAfter: 1s, compactWithin: 1s, tombstoneTime: 1s}";
+
+    /**
+     * Compaction keeps the last record. A tombstone of this key, which users ignore, lets all
+     * theirs go.
+     */
+    static final String LAST_KEY = "nobody";
 
     /** The cluster has refused a request because of key compaction. */
     static final class Refused extends RuntimeException {}
@@ -92,7 +99,13 @@ final class User {
     }
 
     JsonNode records(String stream) {
-        return get("/streams/default/" + stream + "/records?from=first&count=1000");
+        ArrayNode all =
+                (ArrayNode) get("/streams/default/" + stream + "/records?from=first&count=1000");
+        return all.removeIf(User::isLastTombstone);
+    }
+
+    private static boolean isLastTombstone(JsonNode record) {
+        return record.path("key").asText().equals(LAST_KEY);
     }
 
     List<String> values(String stream) {
@@ -107,10 +120,16 @@ final class User {
 
     /** Waits for the next message of a group, or the next task of a stage. */
     JsonNode receive(String path) {
-        return patiently()
-                .alias(own(path))
-                .until(() -> post(path + "/receive?wait=1s", ""), items -> !items.isEmpty())
-                .get(0);
+        JsonNode item =
+                patiently()
+                        .alias(own(path))
+                        .until(() -> post(path + "/receive?wait=1s", ""), items -> !items.isEmpty())
+                        .get(0);
+        if (isLastTombstone(item)) {
+            settle(item, "'ack':true");
+            return receive(path);
+        }
+        return item;
     }
 
     /** The verdict has single quotes in place of JSON's double ones. */
