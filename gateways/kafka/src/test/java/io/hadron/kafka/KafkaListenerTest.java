@@ -23,6 +23,7 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.common.MetadataVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class KafkaListenerTest {
     /** Most ranges come from Kafka's library, whose upgrade must not change them unnoticed. */
     private static final String VERSIONS =
             """
-            Produce:0-13 Fetch:4-16 ListOffsets:1-7 Metadata:0-12 OffsetCommit:2-9 OffsetFetch:1-9
+            Produce:0-13 Fetch:4-16 ListOffsets:1-11 Metadata:0-12 OffsetCommit:2-9 OffsetFetch:1-9
             FindCoordinator:0-4 JoinGroup:0-9 Heartbeat:0-4 LeaveGroup:0-5 SyncGroup:0-5
             DescribeGroups:0-6 ListGroups:0-5 SaslHandshake:0-1 ApiVersions:0-4 CreateTopics:2-7
             DeleteTopics:1-6 DeleteRecords:0-2 InitProducerId:0-5 OffsetForLeaderEpoch:2-4
@@ -42,7 +43,10 @@ class KafkaListenerTest {
             DescribeProducers:0-0 DescribeTransactions:0-0 ListTransactions:0-2
             ConsumerGroupHeartbeat:0-1 ConsumerGroupDescribe:0-1 ListConfigResources:0-1
             ShareGroupHeartbeat:1-1 ShareGroupDescribe:1-1 ShareFetch:1-2 ShareAcknowledge:1-2
-            DescribeShareGroupOffsets:0-1
+            DescribeShareGroupOffsets:0-1 DescribeAcls:1-3 CreateAcls:1-3 DeleteAcls:1-3
+            AlterReplicaLogDirs:1-2 DescribeLogDirs:1-5 ElectLeaders:0-2 DescribeQuorum:0-2
+            AlterPartitionReassignments:0-1 ListPartitionReassignments:0-0
+            DescribeClientQuotas:0-1 DescribeTopicPartitions:0-0
             """;
 
     @Test
@@ -66,7 +70,10 @@ class KafkaListenerTest {
             assertThat(answer.finalizedFeatures())
                     .map(it -> it.name() + "=" + it.maxVersionLevel())
                     .containsExactlyInAnyOrder(
-                            "transaction.version=2", "group.version=1", "share.version=1");
+                            "transaction.version=2",
+                            "group.version=1",
+                            "share.version=1",
+                            "metadata.version=" + MetadataVersion.LATEST_PRODUCTION.featureLevel());
         }
     }
 

@@ -16,9 +16,13 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.PartitionPlace;
+import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
+import io.hadron.control.stream.TransactionPost;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
@@ -27,6 +31,7 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput.Designated;
+import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
@@ -108,6 +113,23 @@ class DirectedTrafficTest {
                 TrafficObserver.NONE,
                 new AwaitingTermBudget(1 << 20),
                 StreamClock.of(clock),
-                null);
+                new UnusedPost());
+    }
+
+    private record UnusedPost() implements TransactionPost {
+        @Override
+        public void send(TransactionMessage message) {
+            throw new AssertionError(message);
+        }
+
+        @Override
+        public void publish(long group, ProduceCall call) {
+            throw new AssertionError(call);
+        }
+
+        @Override
+        public MetadataView metadata() {
+            return MetadataState.genesis();
+        }
     }
 }

@@ -61,9 +61,9 @@ final class RandomCluster {
         return digest.value();
     }
 
-    /** The build that gave the pinned digest printed control groups without losses and marks. */
+    /** The build that gave the pinned digest printed control groups without these fields. */
     private void note(String text) {
-        digest.add(text.replace(", losses=[], dormant=null", ""));
+        digest.add(text.replace(", losses=[], dormant=null, start=0", ""));
     }
 
     private void join() {
