@@ -88,9 +88,8 @@ train_server() {
 train_load() {
     printf '%s\n' 'kind: Stream' 'metadata: {namespace: default, name: train}' 'spec: {partitions: 6, replicas: 3}' |
         train_cli apply --url "$1" -f - || return 1
-    line=$(printf '%0750d' 0)
     # Only what has arrived may be waited for.
-    yes "$line" | head -n 150000 | train_cli pub train --quiet --url "$1" -F - &&
+    awk 'BEGIN { while (n++ < 150000) printf "%0750d\n", 0 }' | train_cli pub train --quiet --url "$1" -F - &&
         train_cli sub train --group train --create --count 50000 --url "$1" > /dev/null &&
         train_tool training.TransactionTraining "$1" train &&
         train_tool training.HandoverTraining "$1" train
