@@ -113,6 +113,9 @@ public record ControllerConfig(
             Duration submitTimeout,
             long snapshotEvery,
             long entriesKept) {
+        /** Ratis indexes every entry of the log on the heap. The soak reduces this value. */
+        private static final long ENTRIES = Long.getLong("hadron.dev.raft-entries", 10_000);
+
         public Timing {
             if (snapshotEvery < 1 || entriesKept < 1) {
                 throw new IllegalArgumentException("snapshotEvery and entriesKept: at least 1");
@@ -120,7 +123,7 @@ public record ControllerConfig(
         }
 
         public Timing(Duration electionTimeout, Duration submitTimeout) {
-            this(electionTimeout, submitTimeout, 50_000, 10_000);
+            this(electionTimeout, submitTimeout, ENTRIES, ENTRIES);
         }
 
         /** For a single voter, which has no other leader to wait for. */

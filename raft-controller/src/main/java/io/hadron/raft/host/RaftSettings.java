@@ -35,8 +35,11 @@ public final class RaftSettings {
     private static final long STAGING_MS = 10_000;
     private static final long NEVER_MS = TimeUnit.DAYS.toMillis(100_000);
 
-    /** Size of a file of the log. Ratis drops only whole files. Tests reduce this value. */
-    static volatile long segmentBytes = 16 << 20;
+    /**
+     * Size of a file of the log. Ratis drops only whole files, and keeps the latest ones on the
+     * heap, where small entries take about ten times their size. Tests reduce this value.
+     */
+    static volatile long segmentBytes = Long.getLong("hadron.dev.raft-file-bytes", 256 << 10);
 
     /** Pauses between attempts to reach a follower, each with its number of attempts. */
     private static final String RECONNECT =
@@ -86,8 +89,7 @@ public final class RaftSettings {
 
     private static void setLog(RaftProperties p) {
         RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(segmentBytes));
-        RaftServerConfigKeys.Log.setPreallocatedSize(
-                p, SizeInBytes.valueOf(Math.min(segmentBytes, 1 << 20)));
+        RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(segmentBytes));
         RaftServerConfigKeys.Log.setCorruptionPolicy(
                 p, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(p, false);

@@ -49,8 +49,7 @@ final class ControllerScenarios {
                         "F43",
                         "a node behind the purged part of the controller's log; killed while it catches up",
                         "X4",
-                        "runs in the tests of raft-controller, with small log segments: here, a"
-                                + " segment has 16 MB, and 62,000 changes fill only 3 MB"),
+                        "runs in the tests of raft-controller, which shorten the log"),
                 Scenario.of(
                         "F47",
                         "streams deleted and created again while a node is cut off with old"
