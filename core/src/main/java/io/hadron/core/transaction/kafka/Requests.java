@@ -66,7 +66,8 @@ record Requests(
         if (row.isEnding()) {
             retryAfterEnd(slot, init, answer);
         } else if (repeated) {
-            slots.update(slot, row.heldBy(row.producer(), known, init.timeoutMs()));
+            ProducerRow resumed = withoutForcedAbort(row);
+            slots.update(slot, resumed.heldBy(row.producer(), known, init.timeoutMs()));
             afterCommit(slot, slot.granted(), answer);
         } else if (row.isOpen() || slot.unsure) {
             lifecycle.abort(slot, Cause.NEW_EPOCH);
@@ -82,6 +83,15 @@ record Requests(
                             .heldBy(slots.after(row.producer()), known, init.timeoutMs()));
             afterCommit(slot, slot.granted(), answer);
         }
+    }
+
+    /**
+     * A producer that resumes has learned of the abort, and starts empty. An outcome that the
+     * client has asked for stays, since its EndTxn may be repeated.
+     */
+    private static ProducerRow withoutForcedAbort(ProducerRow row) {
+        ProducerRow.Last last = row.last();
+        return last != null && last.forced() ? row.with(row.next(), null, row.activeMs()) : row;
     }
 
     private void add(Slot slot, PartitionSet partitions, Consumer<KafkaOutcome> answer) {

@@ -139,6 +139,16 @@ class TransactionRequestsTest {
     }
 
     @Test
+    void aProducerThatResumesDuringATransactionStartsEmpty() {
+        RawProducer producer = producer(id, 1).started();
+        producer.write(topic, 0, "aborted");
+        TestCluster.until(() -> producer.init(60_000) == Errors.NONE);
+        assertThat(producer.describe().transactionState()).isEqualTo("Empty");
+        commit(producer, "kept");
+        assertThat(read(1)).containsExactly("kept");
+    }
+
+    @Test
     void aTimeoutAborts() {
         RawProducer producer = producer(id, 1).started();
         producer.init(1);
