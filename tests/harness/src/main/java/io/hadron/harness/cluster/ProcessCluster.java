@@ -145,7 +145,7 @@ public final class ProcessCluster implements StartableCluster, Network {
                         advertised,
                         disks.apply(index),
                         work,
-                        pid -> owners.isNow(index, pid));
+                        pid -> noteOwner(index, pid));
         node.set("HADRON_NODE_ID", node.name());
         node.set("HADRON_NODE_DATA", node.data().toString());
         node.set("HADRON_LISTEN_PORT", Integer.toString(client));
@@ -239,8 +239,12 @@ public final class ProcessCluster implements StartableCluster, Network {
     @Override
     public int client(long pid) {
         int index = Way.OUTSIDE - Math.toIntExact(pid);
-        owners.isNow(index, pid);
+        noteOwner(index, pid);
         return index;
+    }
+
+    private void noteOwner(int index, long pid) {
+        ProcessHandle.of(pid).ifPresent(process -> owners.isNow(index, process));
     }
 
     @Override
