@@ -136,7 +136,12 @@ final class KafkaMover implements Runnable {
             load.rolledBack();
             renew(slot);
         } catch (KafkaException e) {
-            load.errors().add(e + ", caused by " + e.getCause());
+            // After a send has timed out, the producer's next call throws that as the cause.
+            if (e.getCause() instanceof TimeoutException) {
+                load.rolledBack();
+            } else {
+                load.errors().add(e + ", caused by " + e.getCause());
+            }
             renew(slot);
         } finally {
             load.note(
