@@ -20,8 +20,11 @@ public record LogSizes(
 
     private static final int MIB = 1 << 20;
 
+    /** The soak reduces this value. */
+    private static final long SNAPSHOT_BYTES = Long.getLong("hadron.dev.snapshot-bytes", MIB);
+
     /** The default sizes for a process with this heap. */
     public static LogSizes ofHeap(long heapBytes) {
-        return new LogSizes(PushWindow.DEFAULT, MIB, MIB, MIB, heapBytes);
+        return new LogSizes(PushWindow.DEFAULT, MIB, MIB, SNAPSHOT_BYTES, heapBytes);
     }
 }

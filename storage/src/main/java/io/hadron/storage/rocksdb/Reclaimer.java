@@ -46,7 +46,8 @@ final class Reclaimer {
     /** The keys are compacted when the deleted bytes exceed this share of all live bytes. */
     private static final double SWEEP_SHARE = 0.08;
 
-    private static final long SWEEP_BYTES = 32 * MIB;
+    /** Fewer deleted bytes are not worth a compaction. The soak reduces this value. */
+    private static final long SWEEP_BYTES = Long.getLong("hadron.dev.sweep-bytes", 32 * MIB);
 
     /**
      * Live batches are copied out of blob files when the dead share of all blob files exceeds this.

@@ -39,6 +39,15 @@ final class Conductor {
 
     private static final Duration CALM = Duration.ofSeconds(8);
 
+    /** At the soak's rates, the defaults take hours to reach, which would look like a leak. */
+    private static final String LOW_LIMITS =
+            String.join(
+                    " ",
+                    "-Dhadron.dev.raft-entries=500",
+                    "-Dhadron.dev.raft-file-bytes=" + (16 << 10),
+                    "-Dhadron.dev.snapshot-bytes=" + (128 << 10),
+                    "-Dhadron.dev.sweep-bytes=" + (8 << 20));
+
     private final SoakOptions options;
     private final SoakLog log;
     private final Random random;
@@ -60,7 +69,7 @@ final class Conductor {
                         .withKafka()
                         .with("HADRON_STORAGE_MEMTABLES", "16MiB")
                         .with("HADRON_STORAGE_RESERVE", "1MiB")
-                        .with("JAVA_TOOL_OPTIONS", Probe.JVM_FLAG);
+                        .with("JAVA_TOOL_OPTIONS", Probe.JVM_FLAG + " " + LOW_LIMITS);
         for (var setting : options.settings().entrySet()) {
             wanted = wanted.with(setting.getKey(), setting.getValue());
         }
