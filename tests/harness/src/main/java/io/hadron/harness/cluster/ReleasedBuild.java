@@ -32,9 +32,13 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     public static final ReleasedBuild LEVEL_13 =
             new ReleasedBuild("02465e58", 13, "this build knows levels up to 13");
 
-    /** The last released version with the feature level before today's. */
-    public static final ReleasedBuild PREVIOUS =
+    /** The last version without the journal. */
+    public static final ReleasedBuild LEVEL_15 =
             new ReleasedBuild("585d5ef48", 15, "this build knows levels up to 15");
+
+    /** The last version with the feature level before today's. */
+    public static final ReleasedBuild PREVIOUS =
+            new ReleasedBuild("96f242e81", 16, "this build knows levels up to 16");
 
     /** The latest released version. Its workflows have neither unknown outcomes nor origins. */
     public static final ReleasedBuild LATEST =

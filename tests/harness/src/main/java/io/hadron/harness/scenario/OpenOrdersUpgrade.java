@@ -88,7 +88,7 @@ final class OpenOrdersUpgrade {
     }
 
     static void playWithKills(Trial trial) throws Exception {
-        new OpenOrdersUpgrade(trial, ReleasedBuild.PREVIOUS).runWithKills();
+        new OpenOrdersUpgrade(trial, ReleasedBuild.LEVEL_15).runWithKills();
     }
 
     private void run() throws Exception {
@@ -102,7 +102,7 @@ final class OpenOrdersUpgrade {
 
     /** Each version opens orders, and must read what the other has left at a kill. */
     private void runWithKills() throws Exception {
-        ReleasedBuild build = ReleasedBuild.PREVIOUS;
+        ReleasedBuild build = ReleasedBuild.LEVEL_15;
         var idle = new IdlePartitions(trial, stage);
         idle.hurry();
         List<Held> ofReleased = open();

@@ -52,7 +52,7 @@ final class Upgrades {
                         "rolling upgrade from feature level 15, downgrade, and upgrade" + " again",
                         "P1 C1 C2 C7",
                         1,
-                        trial -> play(trial, ReleasedBuild.PREVIOUS, 3),
+                        trial -> play(trial, ReleasedBuild.LEVEL_15, 3),
                         Need.HISTORY),
                 Scenario.of(
                         "F103",
@@ -88,6 +88,13 @@ final class Upgrades {
                         "P1; ledger W1-W5",
                         1,
                         OpenOrdersUpgrade::playWithKills,
+                        Need.HISTORY),
+                Scenario.of(
+                        "F118",
+                        "rolling upgrade from feature level 16, downgrade, and upgrade again",
+                        "P1 C1 C2 C7",
+                        1,
+                        trial -> play(trial, ReleasedBuild.PREVIOUS, 3),
                         Need.HISTORY));
     }
 

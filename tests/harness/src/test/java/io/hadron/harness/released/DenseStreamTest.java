@@ -37,7 +37,7 @@ class DenseStreamTest {
 
     @Test
     void releasedClientsPublishAckSeekAndRejectOffsetZero() throws Exception {
-        var builds = List.of(ReleasedBuild.FIRST, ReleasedBuild.LATEST, ReleasedBuild.PREVIOUS);
+        var builds = List.of(ReleasedBuild.FIRST, ReleasedBuild.LATEST, ReleasedBuild.LEVEL_15);
         builds.stream()
                 .map(ReleasedBuild::missing)
                 .forEach(obstacle -> assumeTrue(obstacle == null, String.valueOf(obstacle)));
