@@ -104,7 +104,12 @@ final class OutTableRun {
                         leadMs > 0 && dice.chance(0.15) ? slowestMs + dice.between(1, 2_000) : 0));
         Broker leader = cluster.leader(setup.partition());
         if (leader != null && dice.chance(0.05)) {
-            leader.inTurn(() -> trim(cluster.written(leader.node())));
+            leader.inTurn(() -> {
+                // After a pause, the turn may come when another node leads.
+                if (leader.equals(cluster.leader(setup.partition()))) {
+                    trim(cluster.written(leader.node()));
+                }
+            });
         }
     }
 
