@@ -15,6 +15,8 @@
 
   <properties>
     <test.forks>2</test.forks>
+    <!-- ArchUnit keeps a model of all classes on the heap. -->
+    <test.jvm.heap>-Xmx1536m -XX:+UseSerialGC</test.jvm.heap>
   </properties>
 
   <dependencies>
