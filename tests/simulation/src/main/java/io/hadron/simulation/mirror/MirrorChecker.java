@@ -69,7 +69,9 @@ final class MirrorChecker {
                         || batch.leaderEpoch() >= ownTerm;
         if (!ordinary) {
             copied = copied.after(batch);
-            beginning = batch.baseOffset() == 0 ? copied.lostEnd() : beginning;
+            if (batch.baseOffset() == 0) {
+                begin();
+            }
         } else if (scene.stream(MirrorObjects.MIRROR).spec().isMirror()) {
             scene.broken(
                     Rule.M1_TRUE_COPY,
@@ -86,6 +88,14 @@ final class MirrorChecker {
                                     + (ordinary ? "promotion" : "divergence"));
                 }
             }
+        }
+    }
+
+    private void begin() {
+        beginning = copied.lostEnd();
+        // A dense mirror begins at its source's first offset, which may lie within a batch.
+        if (scene.stream(MirrorObjects.MIRROR).spec().isDense()) {
+            scene.noteTrim(mirror, scene.trimmedTo(source));
         }
     }
 

@@ -117,11 +117,15 @@ public final class Scene extends RunScene {
             leader.inTurn(() -> {
                 StreamController partition = leader.partitions().partition(group);
                 if (partition != null && partition.isServing()) {
-                    trimmed.merge(group, before, Math::max);
+                    noteTrim(group, before);
                     Retention.delete(partition, before);
                 }
             });
         }
+    }
+
+    void noteTrim(long partition, long before) {
+        trimmed.merge(partition, before, Math::max);
     }
 
     long trimmedTo(long partition) {
