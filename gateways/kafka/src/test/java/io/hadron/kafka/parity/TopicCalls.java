@@ -188,6 +188,9 @@ final class TopicCalls {
     }
 
     private void describeInPages(String topic) {
+        if (topic.isEmpty()) {
+            return; // Kafka itself fails on this name
+        }
         JsonNode cursor = null;
         do {
             cursor =
