@@ -147,10 +147,25 @@ enum Difference {
     },
     ABORTED_RECORDS(
             """
-            are hidden from `read_uncommitted` too. A search by time finds no aborted or deleted record, and no marker\
+            are hidden from `read_uncommitted` too. A search by time finds no aborted or deleted record, and no marker. \
+            With `read_committed`, the largest timestamp is that of the stable records, where Kafka can return nothing\
             """) {
         @Override
         boolean allows(Mismatch found) {
+            return isHidden(found) || isLargestOfStable(found);
+        }
+
+        private static boolean isLargestOfStable(Mismatch found) {
+            return found.asked("timestamp").asLong() == -3
+                    && found.asked("isolationLevel").asInt() == 1
+                    && found.besideKafka().path("offset").asLong() == -1
+                    && (found.isAt("ListOffsets.*(timestamp|leaderEpoch)")
+                            || (found.isAt("ListOffsets.*offset")
+                                    && found.hadron().asLong()
+                                            < found.asked("lastStableOffset").asLong()));
+        }
+
+        private static boolean isHidden(Mismatch found) {
             boolean missing = found.isAt("Fetch.records") && found.hadron().isMissingNode();
             String record =
                     missing

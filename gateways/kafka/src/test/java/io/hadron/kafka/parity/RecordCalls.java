@@ -237,6 +237,7 @@ final class RecordCalls {
                         ApiKeys.LIST_OFFSETS, time < -2 ? (int) (4 - time) : 1, Short.MAX_VALUE);
         Call call = offsetAt(version, dice.mostly(topic, "unknown"), partition, time);
         call.body().setAll(Call.object("isolationLevel: ?, liveRecords: ?", dice.below(2), live));
+        call.body().set("lastStableOffset", lastStableOffset(partition));
         run.call(
                 call,
                 answer -> {
@@ -264,9 +265,13 @@ final class RecordCalls {
                 time);
     }
 
-    private void deleteRecords(int partition, int offset) {
+    private JsonNode lastStableOffset(int partition) {
         Call stable = end(topic, partition);
         stable.body().put("isolationLevel", 1);
+        return run.call(stable).findPath("offset");
+    }
+
+    private void deleteRecords(int partition, int offset) {
         JsonNode answer =
                 run.call(
                         ApiKeys.DELETE_RECORDS,
@@ -274,7 +279,7 @@ final class RecordCalls {
                         lastStableOffset: ?, timeoutMs: 120000,
                         topics: [{name: ?, partitions: [{partitionIndex: ?, offset: ?}]}]
                         """,
-                        run.call(stable).findPath("offset"),
+                        lastStableOffset(partition),
                         dice.mostly(topic, "unknown"),
                         partition,
                         offset);
