@@ -1,12 +1,14 @@
 package io.hadron.kafka.parity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.hadron.fixtures.kafka.RealKafka;
 import io.hadron.kafka.fixture.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,11 +62,11 @@ class KafkaParityTest {
     @Test
     @Tag("slow")
     @Tag("campaign")
-    void furtherSeedsFindNoOtherDifference() throws Exception {
+    void furtherSeedsFindNoOtherDifference() {
         // New brokers for each round, since a node removes empty groups every ten minutes.
-        for (int round = 0; round < Integer.getInteger("hadron.parity.rounds", 10); round++) {
-            compare(SEEDS + round * ROUND, ROUND);
-        }
+        assertAll(
+                IntStream.range(0, Integer.getInteger("hadron.parity.rounds", 10))
+                        .mapToObj(round -> () -> compare(SEEDS + round * ROUND, ROUND)));
     }
 
     /** {@code -Dhadron.rewrite=true} writes the table anew. */
