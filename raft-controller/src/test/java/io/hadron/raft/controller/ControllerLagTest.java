@@ -139,6 +139,26 @@ class ControllerLagTest {
         }
     }
 
+    /** Released versions wrote files of 16 MiB. */
+    @Test
+    void aFileAboveTheSizeLimitIsReadAndThenDropped() throws Exception {
+        SegmentSize.set(16 << 20);
+        try (ControllerCluster cluster = ControllerCluster.of(dir, SHORT_LOG, 1, 0)) {
+            for (int i = 0; i < 60; i++) {
+                cluster.run(1, Wishes.apply("r" + i, Wishes.stream("s" + i, 1)));
+            }
+            long end = next(cluster, 1);
+            SegmentSize.set(256);
+            cluster.restart(1);
+            assertThat(next(cluster, 1)).isGreaterThanOrEqualTo(end);
+            for (int i = 0; i < 60; i++) {
+                cluster.run(1, new AllocateProducerIds(1));
+            }
+            await("a shorter log", () -> firstInLog(cluster, 1) >= end);
+            cluster.assertNothingFatal();
+        }
+    }
+
     @Test
     void aNewNodeJoinsAShortLog() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.of(dir, SHORT_LOG, 1, 0)) {
