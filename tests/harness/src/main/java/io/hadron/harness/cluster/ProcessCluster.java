@@ -141,11 +141,7 @@ public final class ProcessCluster implements StartableCluster, Network {
         int advertised = front == null ? client : front.port();
         var node =
                 new ProcessNode(
-                        index,
-                        advertised,
-                        disks.apply(index),
-                        work,
-                        pid -> noteOwner(index, pid));
+                        index, advertised, disks.apply(index), work, pid -> noteOwner(index, pid));
         node.set("HADRON_NODE_ID", node.name());
         node.set("HADRON_NODE_DATA", node.data().toString());
         node.set("HADRON_LISTEN_PORT", Integer.toString(client));
