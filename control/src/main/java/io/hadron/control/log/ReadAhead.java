@@ -4,6 +4,7 @@ import io.hadron.control.shard.Shard;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicationEffect.ReadEntries;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class ReadAhead {
     private final ReplicaLog log;
     private final Shard shard;
     private final LogServices services;
-    private final Map<NodeId, ReadLane> lanes = new HashMap<>();
+    private Map<NodeId, ReadLane> lanes = Collections.emptyMap();
     private long term;
     private boolean watched;
 
@@ -64,6 +65,9 @@ final class ReadAhead {
                                 reads,
                                 part);
         if (!fromMemory) {
+            if (lanes.isEmpty()) {
+                lanes = new HashMap<>(); // most logs never need one
+            }
             lanes.computeIfAbsent(read.to(), to -> new ReadLane(log, services, reads, this::read))
                     .begin(part, read, then);
             watch();

@@ -22,7 +22,7 @@ final class TrimHold {
     private record Need(long from, long sinceNanos) {}
 
     private final ReplicaLog log;
-    private final Map<NodeId, Need> needs = new TreeMap<>();
+    private Map<NodeId, Need> needs = Map.of();
     private long wanted;
     private boolean isWatched;
     private boolean isClosed;
@@ -33,6 +33,9 @@ final class TrimHold {
 
     /** A replica has made progress, and needs the log from this offset on. */
     void keep(NodeId replica, long from) {
+        if (needs.isEmpty()) {
+            needs = new TreeMap<>(); // most logs never need one
+        }
         needs.put(replica, new Need(from, log.shard().nanoTime()));
     }
 

@@ -24,6 +24,9 @@ public final class HeapAccount {
 
     private static final int USES = Use.values().length;
 
+    /** The figures of all replicas that have used nothing yet. Never written. */
+    private static final long[] UNUSED = new long[USES];
+
     /**
      * Within the last eighth of the backlogs, a holder may have this fraction of the free bytes.
      */
@@ -82,7 +85,7 @@ public final class HeapAccount {
         private final long group;
         private final NamespaceName namespace;
         private final Tenant tenant;
-        private final long[] own = new long[USES];
+        private long[] own = UNUSED;
         private long sum;
         private long rows;
         private long rowBytes;
@@ -105,6 +108,9 @@ public final class HeapAccount {
             long change = bytes - own[use.ordinal()];
             if (change == 0 || closed) {
                 return;
+            }
+            if (own == UNUSED) {
+                own = new long[USES];
             }
             own[use.ordinal()] = bytes;
             add(use, change);

@@ -45,9 +45,9 @@ public final class CopiedTimes {
         this.partition = partition;
     }
 
-    void load(StoredState state) {
-        committed.clear();
-        uncommitted.clear();
+    /** Returns null if the state has no times. */
+    static @Nullable CopiedTimes load(StreamController partition, StoredState state) {
+        CopiedTimes times = new CopiedTimes(partition);
         state.forEach(
                 key(""),
                 (key, value) -> {
@@ -55,16 +55,18 @@ public final class CopiedTimes {
                         throw new IllegalArgumentException(
                                 "the stored time of a schedule is malformed");
                     }
-                    committed.put(
+                    times.committed.put(
                             new String(key, StandardCharsets.UTF_8).substring(PREFIX.length()),
                             ByteBuffer.wrap(value).getLong());
                     return true;
                 });
+        return times.committed.isEmpty() ? null : times;
     }
 
     /** Returns the due time of a schedule's last copied and committed event, or 0. */
     public static long lastMs(StreamController partition, String schedule) {
-        return partition.tables().times().committed.getOrDefault(schedule, 0L);
+        CopiedTimes times = partition.tables().times();
+        return times == null ? 0 : times.committed.getOrDefault(schedule, 0L);
     }
 
     /** Registers a copied batch. */

@@ -29,13 +29,14 @@ final class PartitionTables {
     private final StreamClock clock;
 
     private final ProducerState producers;
-    private final CopiedTimes times;
     private final BatchView view = new BatchView();
     private TransactionState transactions;
     private @Nullable IdState ids;
 
     /** Null unless the log has held copied batches. */
     private @Nullable CopyTables copy;
+
+    private @Nullable CopiedTimes times;
 
     /** Null until it is needed: most streams are not compacted. */
     private volatile @Nullable Compaction compaction;
@@ -52,7 +53,6 @@ final class PartitionTables {
         this.machine = machine;
         this.log = partition.log();
         this.clock = services.clock();
-        this.times = new CopiedTimes(partition);
 
         this.producers =
                 new ProducerState(
@@ -66,7 +66,7 @@ final class PartitionTables {
             loadCompaction(LogCleaning.marksIn(state));
             loadIds(state);
             copy = CopyTables.load(log, transactions.intents(), state);
-            times.load(state);
+            times = CopiedTimes.load(partition, state);
             producers.load(state, machine, transactions, ids, this::followCopy, clock.millis());
         } catch (InvariantViolation | IllegalArgumentException | HeapOverfilledException e) {
             log.unreadable(e);
@@ -129,7 +129,7 @@ final class PartitionTables {
         return copy;
     }
 
-    CopiedTimes times() {
+    @Nullable CopiedTimes times() {
         return times;
     }
 
@@ -138,6 +138,9 @@ final class PartitionTables {
         if (log.terms().kindAt(batch.lastOffset()) == TermKind.MIRROR_MARK) {
             if (copy == null) {
                 copy = new CopyTables(log, transactions.intents());
+            }
+            if (times == null) {
+                times = new CopiedTimes(partition);
             }
             copy.logged(batch);
             times.logged(batch);
@@ -165,6 +168,8 @@ final class PartitionTables {
         transactions.committed(end);
         if (copy != null) {
             copy.committed(end);
+        }
+        if (times != null) {
             times.committed(end);
         }
         if (machine.checkpointDue()) {
@@ -185,6 +190,8 @@ final class PartitionTables {
         transactions.cut(newEnd);
         if (copy != null) {
             copy.cut(newEnd);
+        }
+        if (times != null) {
             times.cut(newEnd);
         }
         if (ids != null) {
@@ -195,7 +202,7 @@ final class PartitionTables {
     void replaced(StoredState state) {
         dropCompaction();
         loadCompaction(null);
-        times.load(state);
+        times = CopiedTimes.load(partition, state);
         ProducerState.restore(machine, state, clock.millis());
         transactions =
                 new TransactionState(partition.place(), log, state, false, clock, this::decided);

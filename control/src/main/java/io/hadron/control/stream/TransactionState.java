@@ -57,7 +57,7 @@ public final class TransactionState {
     private @Nullable LastMarkers lastMarkers;
     private final @Nullable DecisionTable decisions;
     private final @Nullable RowTable kafkaRows;
-    private final Deque<Uncommitted> uncommitted = new ArrayDeque<>(1);
+    private final Deque<Uncommitted> uncommitted = new ArrayDeque<>(0);
     private long appliedEnd;
     private int unwritten;
 

@@ -1,6 +1,9 @@
 package io.hadron.core.machine;
 
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,8 +26,10 @@ public final class PagedBits {
     }
 
     private final StateTable table;
-    private final TreeMap<Long, Page> pages = new TreeMap<>();
-    private final TreeSet<Long> changed = new TreeSet<>();
+
+    // The sets of most partitions stay empty, so both are allocated with the first page.
+    private NavigableMap<Long, Page> pages = Collections.emptyNavigableMap();
+    private Set<Long> changed = Collections.emptySet();
 
     public PagedBits(StateTable table) {
         this.table = table;
@@ -40,11 +45,13 @@ public final class PagedBits {
         Page page = new Page();
         page.count = bits.cardinality();
         page.bits = readable ? null : bits;
+        allocate();
         pages.put(key, page);
     }
 
     /** Adds the numbers from {@code from} up to, but not including, {@code to}. */
     public void add(long from, long to) {
+        allocate();
         for (long key = from >> SHIFT; key <= (to - 1) >> SHIFT; key++) {
             Page page = pages.computeIfAbsent(key, _ -> new Page());
             BitSet bits = bits(key, page);
@@ -113,10 +120,12 @@ public final class PagedBits {
     /** Removes the pages that lie wholly below the number. Returns whether there were any. */
     public boolean forgetBelow(long number) {
         SortedMap<Long, Page> below = pages.headMap(number >> SHIFT);
-        boolean any = !below.isEmpty();
+        if (below.isEmpty()) {
+            return false;
+        }
         changed.addAll(below.keySet());
         below.clear();
-        return any;
+        return true;
     }
 
     /** Writes the changed pages to the table. */
@@ -142,6 +151,13 @@ public final class PagedBits {
             }
             page.used = false;
         });
+    }
+
+    private void allocate() {
+        if (!(pages instanceof TreeMap)) {
+            pages = new TreeMap<>();
+            changed = new TreeSet<>();
+        }
     }
 
     private BitSet bits(long key, Page page) {

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,8 +33,8 @@ public final class IntentTable {
     private final StateTable stored;
     private final PagedBits dropped;
     private final PagedBits markers;
-    private final TreeMap<Long, Intent> open = new TreeMap<>();
-    private final TreeMap<Long, Intent> undecided = new TreeMap<>();
+    private NavigableMap<Long, Intent> open = Collections.emptyNavigableMap();
+    private NavigableMap<Long, Intent> undecided = Collections.emptyNavigableMap();
     private SortedMap<Long, Set<Intent>> byTransaction = Collections.emptySortedMap();
 
     /** Base offsets of the ended intents that the stored table still contains. */
@@ -71,12 +72,14 @@ public final class IntentTable {
     }
 
     public void appended(Intent intent) {
+        if (!(open instanceof TreeMap)) { // most partitions never need these
+            open = new TreeMap<>();
+            undecided = new TreeMap<>();
+            byTransaction = new TreeMap<>();
+        }
         Invariant.check(
                 open.put(intent.from(), intent) == null, "two intents at offset %d", intent.from());
         undecided.put(intent.from(), intent);
-        if (byTransaction.isEmpty()) {
-            byTransaction = new TreeMap<>(); // most partitions never need one
-        }
         byTransaction.computeIfAbsent(intent.transaction(), _ -> new LinkedHashSet<>()).add(intent);
     }
 
@@ -87,7 +90,7 @@ public final class IntentTable {
 
     /** Makes an intent visible that a commit names. Returns false if it was visible already. */
     public boolean show(Intent intent) {
-        return undecided.remove(intent.from()) != null;
+        return !undecided.isEmpty() && undecided.remove(intent.from()) != null;
     }
 
     /** Applies a committed marker. Returns the intents that were undecided until now. */

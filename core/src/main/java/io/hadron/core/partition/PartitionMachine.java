@@ -302,12 +302,12 @@ public final class PartitionMachine {
     /** Whether the log has grown enough since the last checkpoint to store another one. */
     public boolean checkpointDue() {
         return bytesSinceCheckpoint
-                > CHECKPOINT_BYTES + CHECKPOINT_BYTES_PER_PRODUCER * pending.unstored().size();
+                > CHECKPOINT_BYTES + CHECKPOINT_BYTES_PER_PRODUCER * pending.unstoredCount();
     }
 
     /** Whether the state has changed since the last {@link #checkpoint}. */
     public boolean hasUnstored() {
-        return appliedEnd > storedEnd || !pending.unstored().isEmpty();
+        return appliedEnd > storedEnd || pending.unstoredCount() > 0;
     }
 
     /**
@@ -320,9 +320,7 @@ public final class PartitionMachine {
                 "applied end %d is below the stored end %d",
                 appliedEnd,
                 storedEnd);
-        var checkpoint =
-                new ProducerCheckpoint(appliedEnd, List.copyOf(pending.unstored().values()));
-        pending.unstored().clear();
+        var checkpoint = new ProducerCheckpoint(appliedEnd, pending.takeUnstored());
         storedEnd = appliedEnd;
         bytesSinceCheckpoint = 0;
         return checkpoint;
@@ -346,7 +344,7 @@ public final class PartitionMachine {
     }
 
     private int drop(List<ProducerChange> dropped) {
-        dropped.forEach(drop -> pending.unstored().put(drop.producerId(), drop));
+        dropped.forEach(pending::changed);
         return dropped.size();
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ final class PendingBatches {
     private final Deque<Entry> entries = new ArrayDeque<>(0);
 
     /** Committed changes since the last checkpoint, by producer id. */
-    private final Map<Long, ProducerChange> unstored = new LinkedHashMap<>();
+    private Map<Long, ProducerChange> unstored = Map.of();
 
     PendingBatches(ProducerTable table) {
         this.table = table;
@@ -92,20 +93,33 @@ final class PendingBatches {
                     first.applied != null
                             ? first.applied
                             : table.append(first.batch, first.baseOffset, nowMs);
-            unstored.put(applied.after().producerId(), new ProducerChange.Put(applied.after()));
+            changed(new ProducerChange.Put(applied.after()));
             if (applied.evicted() != null) {
-                long gone = applied.evicted().producerId();
-                unstored.put(gone, new ProducerChange.Drop(gone));
+                changed(new ProducerChange.Drop(applied.evicted().producerId()));
             }
         }
     }
 
-    Map<Long, ProducerChange> unstored() {
-        return unstored;
+    void changed(ProducerChange change) {
+        if (unstored.isEmpty()) {
+            unstored = new LinkedHashMap<>();
+        }
+        unstored.put(change.producerId(), change);
+    }
+
+    int unstoredCount() {
+        return unstored.size();
+    }
+
+    /** Returns the changes for a checkpoint, and frees their map: most partitions are idle. */
+    List<ProducerChange> takeUnstored() {
+        List<ProducerChange> changes = List.copyOf(unstored.values());
+        unstored = Map.of();
+        return changes;
     }
 
     void clear() {
         entries.clear();
-        unstored.clear();
+        unstored = Map.of();
     }
 }

@@ -4,9 +4,11 @@ import io.hadron.core.model.ProducerEpoch;
 import io.hadron.core.partition.ProducerRecord.Batch;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +56,9 @@ final class ProducerTable {
     private static final Verdict SEND_AGAIN =
             new Verdict.No(AppendRefusal.NOT_LEADER, "an earlier batch may be missing");
 
-    private final LinkedHashMap<Long, ProducerRecord> producers =
-            new LinkedHashMap<>(16, 0.75f, true);
+    /** The least recently used comes first. The map is allocated with the first producer. */
+    private Map<Long, ProducerRecord> producers = Collections.emptyMap();
+
     private final PartitionLimits limits;
     private int internal;
     private long batches;
@@ -281,7 +284,7 @@ final class ProducerTable {
     }
 
     private @Nullable ProducerRecord longestIdle() {
-        for (ProducerRecord record : producers.sequencedValues()) {
+        for (ProducerRecord record : producers.values()) {
             if (!isInternal(record.producerId())) {
                 return record;
             }
@@ -290,6 +293,9 @@ final class ProducerTable {
     }
 
     private void put(ProducerRecord record) {
+        if (producers.isEmpty()) {
+            producers = new LinkedHashMap<>(16, 0.75f, true);
+        }
         ProducerRecord before = producers.put(record.producerId(), record);
         batches += record.batches().size() - (before == null ? 0 : before.batches().size());
         if (before == null && isInternal(record.producerId())) {
@@ -335,6 +341,6 @@ final class ProducerTable {
 
     /** Returns all producers, least recently active first. */
     List<ProducerRecord> snapshot() {
-        return List.copyOf(producers.sequencedValues());
+        return List.copyOf(producers.values());
     }
 }

@@ -5,11 +5,12 @@ import io.hadron.core.machine.Invariant;
 /** Sums the size of uncommitted batches. Uses a ring buffer that allocates only when it grows. */
 final class UncommittedBytes {
 
-    /** Starts small because most partitions are idle. */
-    private static final int FIRST_ROOM = 2;
+    // Unused buffers share their arrays, because most partitions are idle.
+    private static final long[] NO_ENDS = {};
+    private static final int[] NO_SIZES = {};
 
-    private long[] ends = new long[FIRST_ROOM];
-    private int[] sizes = new int[FIRST_ROOM];
+    private long[] ends = NO_ENDS;
+    private int[] sizes = NO_SIZES;
     private int head;
     private int count;
     private long total;
@@ -62,8 +63,8 @@ final class UncommittedBytes {
 
     private void grow() {
         int capacity = ends.length;
-        long[] newEnds = new long[capacity * 2];
-        int[] newSizes = new int[capacity * 2];
+        long[] newEnds = new long[Math.max(2, capacity * 2)];
+        int[] newSizes = new int[newEnds.length];
         for (int i = 0; i < count; i++) {
             newEnds[i] = ends[(head + i) & (capacity - 1)];
             newSizes[i] = sizes[(head + i) & (capacity - 1)];

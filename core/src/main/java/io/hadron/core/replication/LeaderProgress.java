@@ -90,7 +90,7 @@ final class LeaderProgress {
     private void ask(PeerProgress peer) {
         peer.reading = false;
         peer.report = null;
-        if (context.down.contains(peer.id)) {
+        if (context.isDown(peer.id)) {
             peer.state = State.DOWN;
             return;
         }

@@ -3,8 +3,9 @@ package io.hadron.core.replication;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicationEffect.Send;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +14,11 @@ final class ReplicaContext {
 
     final NodeId self;
     final PushWindow window;
-    final List<ReplicationEffect> effects = new ArrayList<>();
+    final List<ReplicationEffect> effects = new ArrayList<>(0);
     final ReplicaLog log;
 
     /** Peers that are known to be disconnected. */
-    final SortedSet<NodeId> down = new TreeSet<>();
+    private Set<NodeId> down = Collections.emptySet();
 
     private long sessions;
     private @Nullable StopReason verdict;
@@ -26,6 +27,23 @@ final class ReplicaContext {
         this.self = self;
         this.window = window;
         this.log = new ReplicaLog(state, effects);
+    }
+
+    boolean isDown(NodeId peer) {
+        return down.contains(peer);
+    }
+
+    void peerDown(NodeId peer) {
+        if (down.isEmpty()) {
+            down = new TreeSet<>();
+        }
+        down.add(peer);
+    }
+
+    void peerUp(NodeId peer) {
+        if (down.remove(peer) && down.isEmpty()) {
+            down = Collections.emptySet();
+        }
     }
 
     void emit(ReplicationEffect effect) {

@@ -166,14 +166,14 @@ public final class ReplicationMachine {
     }
 
     private void peerUp(NodeId peer) {
-        context.down.remove(peer);
+        context.peerUp(peer);
         if (role() instanceof ActiveRole active) {
             active.peerUp(peer);
         }
     }
 
     private void peerDown(NodeId peer) {
-        context.down.add(peer);
+        context.peerDown(peer);
         if (role() instanceof ActiveRole active) {
             active.peerDown(peer);
         }

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * outside must pass {@link BatchValidator} first.
  */
 public final class BatchView {
-    private ByteBuffer buffer = ByteBuffer.allocate(0);
+    private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);
+
+    private ByteBuffer buffer = NO_BYTES;
     private int start;
     private int size;
 
