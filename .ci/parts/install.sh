@@ -45,7 +45,7 @@ install_build_tools() {
     from_debian "${missing[@]}" && find_jdk
 }
 
-install_test_programs() {
+install_system_programs() {
     local missing=()
     [ -x /usr/sbin/debootstrap ] || missing+=(debootstrap)
     command -v ip > /dev/null || missing+=(iproute2)
@@ -79,8 +79,11 @@ install_test_programs() {
     # Helm, and a control plane to install the chart on.
     from_conda kubernetes kube-apiserver kubernetes-helm=4.2.0 kubernetes-{server,client}=1.34.3 etcd=3.4.16 || return 1
     # Debian 12 has no Ruff.
-    from_conda linters mypy ruff=0.16.9 mypy=2.3.0 python=3.11 || return 1
+    from_conda linters mypy ruff=0.16.9 mypy=2.3.0 python=3.11
+}
 
+install_test_programs() {
+    install_system_programs || return 1
     for folder in "${NPM_PROJECTS[@]}"; do
         [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ] ||
             npm ci --prefix "$folder" --loglevel=error || return 1
