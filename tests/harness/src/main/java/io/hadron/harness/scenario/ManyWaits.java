@@ -22,8 +22,10 @@ import java.util.stream.IntStream;
  * reported, not judged. The node has no other load, so that its idle time can be measured.
  */
 final class ManyWaits {
-    /** A brief run reaches the limit of the heap instead of that of a partition. */
     private static final int BRIEF_HEAP_MIB = 64;
+
+    /** Beyond its disk quota, a namespace gets about 1,400 instances for each MiB of the heap. */
+    private static final int MOST_PER_HEAP_MIB = 2_000;
 
     private static final int APPROVED = 1_000;
 
@@ -38,12 +40,13 @@ final class ManyWaits {
     private final PipelineWatch watch;
     private final CrowdedNode node;
     private final int count;
+    private final int heapMib;
     private int published;
 
     private ManyWaits(Trial trial) throws Exception {
         this.trial = trial;
         count = trial.isShort() ? 20_000 : 1_000_000;
-        int heapMib = trial.isShort() ? BRIEF_HEAP_MIB : CrowdedNode.HEAP_MIB;
+        heapMib = trial.isShort() ? BRIEF_HEAP_MIB : CrowdedNode.HEAP_MIB;
         cluster = trial.idleCluster(ClusterOptions.direct(1), each -> each.heap(heapMib));
         client = trial.closing(cluster.contact().builder().name("harness").connect());
         watch =
@@ -109,11 +112,20 @@ final class ManyWaits {
         return spans[spans.length / 2];
     }
 
+    /** Waiting instances lie on disk. The quota has room for their events, but not for them. */
     private void fillToTheLimit() throws InterruptedException {
+        String quota =
+                "{kind: Namespace, metadata: {name: shop}, spec: {quota: {disk: %dMiB}}}"
+                        .formatted(heapMib / 4);
+        client.admin().apply(ChangeSet.of("quota.yaml", quota));
         long open;
         do {
             publish(SURPLUS);
             open = awaitStandstill();
+            if (open > (long) MOST_PER_HEAP_MIB * heapMib) {
+                throw new IllegalStateException(
+                        "the quota has no effect: " + open + " instances are open");
+            }
         } while (published - open < SURPLUS);
         trial.note(
                 "at the limit %d instances are open and %d orders unread; the pipeline reports %s"
