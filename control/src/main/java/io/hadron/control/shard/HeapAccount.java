@@ -104,6 +104,7 @@ public final class HeapAccount {
             this.group = group;
         }
 
+        @SuppressWarnings("ReferenceEquality") // only the shared array must be replaced
         public void set(Use use, long bytes) {
             long change = bytes - own[use.ordinal()];
             if (change == 0 || closed) {
