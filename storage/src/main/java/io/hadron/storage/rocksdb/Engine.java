@@ -37,6 +37,8 @@ final class Engine implements AutoCloseable {
     /** The pace asks the database, which is too dear for each small commit. */
     private static final long PACE_STEP_BYTES = 64 << 10;
 
+    private static final long INSPECTION_CACHE_BYTES = 8 << 20;
+
     /** A key that never has a value. */
     private static final byte[] NOTHING = {0};
 
@@ -215,6 +217,10 @@ final class Engine implements AutoCloseable {
                 described.add(
                         new ColumnFamilyDescriptor(name, scope.own(new ColumnFamilyOptions())));
             }
+            // Otherwise only the real opening finds a damaged filter, after files have changed.
+            Cache cache = scope.own(new LRUCache(INSPECTION_CACHE_BYTES));
+            ColumnFamilyOptions state = described.getLast().getOptions();
+            state.setTableFormatConfig(EngineOptions.stateTables(cache, scope));
             List<ColumnFamilyHandle> handles = new ArrayList<>();
             RocksDB db =
                     scope.own(

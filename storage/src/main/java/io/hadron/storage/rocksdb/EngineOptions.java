@@ -86,13 +86,16 @@ final class EngineOptions {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setLevelCompactionDynamicLevelBytes(true)
                 .useFixedLengthPrefixExtractor(Keys.GROUP_BYTES)
-                .setTableFormatConfig(
-                        tables(cache)
-                                .setBlockSize(4 * 1024)
-                                .setFilterPolicy(scope.own(new BloomFilter(FILTER_BITS)))
-                                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                                .setPartitionFilters(true)
-                                .setPinTopLevelIndexAndFilter(true));
+                .setTableFormatConfig(stateTables(cache, scope));
+    }
+
+    static BlockBasedTableConfig stateTables(Cache cache, NativeScope scope) {
+        return tables(cache)
+                .setBlockSize(4 * 1024)
+                .setFilterPolicy(scope.own(new BloomFilter(FILTER_BITS)))
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true);
     }
 
     static ColumnFamilyOptions small(Cache cache, StorageConfig config) {

@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.storage.BatchFrame;
@@ -338,6 +339,26 @@ class DamageTest {
         } else {
             assertThat(opening).isInstanceOf(StoreOpening.Damaged.class);
         }
+    }
+
+    @Test
+    void aDamagedFilterIsRefusedBeforeAnyFileChanges() throws Exception {
+        try (RocksStore store = fixture.create()) {
+            fixture.write(store, new StoreOp.PutState(1, new byte[1], new byte[1]));
+        }
+        for (Path table : fixture.database(".sst")) {
+            if (Files.readString(table, ISO_8859_1).contains("partitionedfilter")) {
+                // The filter has 69 bytes, and follows the only row.
+                Fixture.flip(table, 70.0 / Files.size(table));
+            }
+        }
+        List<Path> before = fixture.database("");
+
+        assertThat(fixture.reopen())
+                .isInstanceOf(StoreOpening.Damaged.class)
+                .asString()
+                .contains("Filter");
+        assertThat(fixture.database("")).containsExactlyInAnyOrderElementsOf(before);
     }
 
     @Test
