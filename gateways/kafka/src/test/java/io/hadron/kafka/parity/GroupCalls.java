@@ -96,6 +96,12 @@ final class GroupCalls {
                 .put("generationId", asGeneration)
                 .put("generationIdOrMemberEpoch", asGeneration)
                 .put("groupInstanceId", instance);
+        if (asGeneration < 0
+                && !call.body().path("groupId").asText().equals(group)
+                && call.body().findPath("committedMetadata").asText().length() > 4096) {
+            // Kafka would refuse the commit, yet create its group, and list that some writes later.
+            call.body().findParent("committedMetadata").put("committedMetadata", "note");
+        }
         run.call(call);
     }
 
