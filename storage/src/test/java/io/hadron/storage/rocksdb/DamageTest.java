@@ -353,11 +353,14 @@ class DamageTest {
             }
         }
         List<Path> before = fixture.database("");
+        Path identity = fixture.config.dir().resolve("identity");
+        Path link = Files.createLink(dir.resolve("identity-before"), identity);
 
         assertThat(fixture.reopen())
                 .isInstanceOf(StoreOpening.Damaged.class)
                 .asString()
                 .contains("Filter");
+        assertThat(Files.isSameFile(identity, link)).as("the identity file is kept").isTrue();
         assertThat(fixture.database("")).containsExactlyInAnyOrderElementsOf(before);
     }
 
