@@ -107,7 +107,10 @@ record JournalRecovery(
         PayloadFiles files = engine.payloads();
         files.findFrom(from.file());
         files.numberAfter(tail.end().file());
-        JournalPosition first = JournalPosition.first(found() + 1, files.create(false));
+        // A torn frame keeps its number. Otherwise the witness would vouch for that frame, and
+        // tables from before this opening would look complete.
+        long commit = found() + (tail.torn() == null ? 1 : 2);
+        JournalPosition first = JournalPosition.first(commit, files.create(false));
         engine.backlog().add(ByteBuffer.allocate(0), first);
         engine.checkpoint();
         engine.resumeCompactions();

@@ -80,6 +80,31 @@ class JournalDamageTest {
         opensWith(killed, 4, 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"ALWAYS, 0", "ALWAYS, 3", "OS, 3"})
+    void aTornFrameDoesNotHideTablesFromBeforeTheLastOpening(SyncMode sync, int laterCommits)
+            throws Exception {
+        mode = sync;
+        Fixture killed = killed(1, _ -> {});
+        flip(killed.liveLog(), IN_BATCH);
+        Path before = killed.killedCopy(dir.resolve("before")).config.dir();
+        Path journal = killed.config.dir().relativize(killed.liveLog());
+        Fixture again;
+        try (RocksStore store = (RocksStore) Fixture.store(killed.reopen())) {
+            assertThat(store.bounds(1).end()).isZero();
+            byte[] witness = Files.readAllBytes(killed.config.dir().resolve("witness"));
+            killed.append(store, 1, laterCommits, 100);
+            again = killed.killedCopy(dir.resolve("again"));
+            Files.write(again.config.dir().resolve("witness"), witness);
+        }
+        Path data = again.config.dir();
+        Files.move(data.resolve("db"), dir.resolve("lost"));
+        Files.move(before.resolve("db"), data.resolve("db"));
+        Files.write(data.resolve(journal), Files.readAllBytes(before.resolve(journal)));
+
+        isRefused(again, "an old copy");
+    }
+
     private static void isRefused(Fixture killed, String why) {
         assertThat(killed.reopen())
                 .isInstanceOfSatisfying(
