@@ -162,6 +162,7 @@ class KafkaParityTest {
         repeat(run, group::step);
         records.recreate();
         group.fetchOffsets();
+        group.refuseFirstCommit();
     }
 
     private static void repeat(Sequence run, Runnable... steps) {
