@@ -90,7 +90,7 @@ class JournalDamageTest {
         Path before = killed.killedCopy(dir.resolve("before")).config.dir();
         Path journal = killed.config.dir().relativize(killed.liveLog());
         Fixture again;
-        try (RocksStore store = (RocksStore) Fixture.store(killed.reopen())) {
+        try (RocksStore store = Fixture.store(killed.reopen())) {
             assertThat(store.bounds(1).end()).isZero();
             byte[] witness = Files.readAllBytes(killed.config.dir().resolve("witness"));
             killed.append(store, 1, laterCommits, 100);
