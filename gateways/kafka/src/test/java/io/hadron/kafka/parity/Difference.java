@@ -190,18 +190,6 @@ enum Difference {
                     && found.isError(Errors.INVALID_TXN_STATE, Errors.NONE);
         }
     },
-    REFUSED_COMMITS(
-            "create no group, where Kafka lists an empty one if the metadata was too long") {
-        @Override
-        boolean allows(Mismatch found) {
-            return found.isAt("ListGroups.groups")
-                    && found.hadron().isMissingNode()
-                    && found.kafka().path("protocolType").asText().isEmpty()
-                    && found.asked("refusedGroups")
-                            .valueStream()
-                            .anyMatch(found.kafka().path("groupId")::equals);
-        }
-    },
     DELETING_RECORDS("stops at an open transaction, and the response names that offset") {
         @Override
         boolean allows(Mismatch found) {

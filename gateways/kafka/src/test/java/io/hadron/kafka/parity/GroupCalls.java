@@ -2,8 +2,6 @@ package io.hadron.kafka.parity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -19,7 +17,6 @@ final class GroupCalls {
     private final String topic;
     private final String group;
     private final String instance;
-    private final Set<String> refusedGroups = new TreeSet<>();
     private String member = "";
     private int generation = -1;
     private int newGroups;
@@ -99,37 +96,7 @@ final class GroupCalls {
                 .put("generationId", asGeneration)
                 .put("generationIdOrMemberEpoch", asGeneration)
                 .put("groupInstanceId", instance);
-        send(call);
-    }
-
-    private void send(Call call) {
-        if (Call.errors(run.call(call)).contains(Errors.OFFSET_METADATA_TOO_LARGE)) {
-            refusedGroups.add(call.body().path("groupId").asText());
-        }
-    }
-
-    /**
-     * Kafka lists the group of a refused commit after the next write to the same coordinator. The
-     * two names have one hash code, and so one coordinator.
-     */
-    void refuseFirstCommit() {
-        commitWithoutMember(run.name("Aa"), "x".repeat(4097));
-        commitWithoutMember(run.name("BB"), "");
-        list(run.version(ApiKeys.LIST_GROUPS), List.of(), List.of());
-    }
-
-    private void commitWithoutMember(String name, String metadata) {
-        send(
-                Call.of(
-                        ApiKeys.OFFSET_COMMIT,
-                        5,
-                        """
-                        groupId: ?, memberId: '', generationIdOrMemberEpoch: -1, topics: [{name: ?,
-                          partitions: [{partitionIndex: 0, committedOffset: 0, committedMetadata: ?}]}]
-                        """,
-                        name,
-                        topic,
-                        metadata));
+        run.call(call);
     }
 
     private void heartbeat() {
@@ -210,21 +177,13 @@ final class GroupCalls {
                 ApiKeys.CONSUMER_GROUP_DESCRIBE,
                 "groupIds: [?], includeAuthorizedOperations: false",
                 anyGroup());
-        list(
-                run.version(ApiKeys.LIST_GROUPS),
-                dice.pick(List.of(), List.of("Stable"), List.of("empty", "odd")),
-                dice.pick(List.of(), List.of("Classic")));
-    }
-
-    private void list(int version, List<String> states, List<String> types) {
         run.call(
                 Call.of(
                         ApiKeys.LIST_GROUPS,
-                        version,
-                        "statesFilter: ?, typesFilter: ?, refusedGroups: ?",
-                        states,
-                        types,
-                        refusedGroups),
+                        run.version(ApiKeys.LIST_GROUPS),
+                        "statesFilter: ?, typesFilter: ?",
+                        dice.pick(List.of(), List.of("Stable"), List.of("empty", "odd")),
+                        dice.pick(List.of(), List.of("Classic"))),
                 run.own("groups", "groupId"));
     }
 

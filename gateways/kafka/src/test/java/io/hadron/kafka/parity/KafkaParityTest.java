@@ -3,6 +3,7 @@ package io.hadron.kafka.parity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.fixtures.kafka.RealKafka;
 import io.hadron.kafka.fixture.TestCluster;
 import java.io.IOException;
@@ -33,6 +34,8 @@ class KafkaParityTest {
         "log.cleaner.backoff.ms=86400000",
         "offsets.retention.check.interval.ms=86400000",
         "offsets.commit.timeout.ms=120000",
+        // Both brokers list the group of a refused commit after the next write to its partition.
+        "offsets.topic.num.partitions=" + KafkaGroupStream.PARTITIONS,
         "transaction.max.timeout.ms=3600000",
         "max.incremental.fetch.session.cache.slots=100000",
         "controller.quorum.append.linger.ms=0",
@@ -162,7 +165,6 @@ class KafkaParityTest {
         repeat(run, group::step);
         records.recreate();
         group.fetchOffsets();
-        group.refuseFirstCommit();
     }
 
     private static void repeat(Sequence run, Runnable... steps) {
