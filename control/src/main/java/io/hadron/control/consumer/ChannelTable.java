@@ -186,7 +186,7 @@ public final class ChannelTable {
             case ConsumerOutcome.MemberExists exists ->
                     Failures.of(ErrorCode.INTERNAL, "member " + exists.member() + " joined twice");
             case ConsumerOutcome.OffsetOutOfRange range ->
-                    Failures.outOfRange(range.offset(), range.lowMark(), range.committedEnd());
+                    Failures.outOfRange(range.offset(), range.firstOffset(), range.committedEnd());
             case ConsumerOutcome.NotDelayed message ->
                     Failures.of(
                             ErrorCode.NOT_DELAYED,

@@ -99,8 +99,8 @@ public final class ConsumerController implements LogListener, PartitionListener 
     // ------------------------------------------------------------------ news of the logs
 
     @Override
-    public void advanced(long committedEnd, long lowMark) {
-        leadership.partitionAdvanced(committedEnd, lowMark);
+    public void advanced(long committedEnd, long firstOffset) {
+        leadership.partitionAdvanced(committedEnd, firstOffset);
     }
 
     @Override
@@ -233,11 +233,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
 
     /**
      * Names the readers that still needed trimmed records. Must run in the turn of the trim, before
-     * the controller hears of the new low mark.
+     * the controller hears of the new first offset.
      */
-    public List<NamingText> trimWarnings(long lowMark) {
+    public List<NamingText> trimWarnings(long firstOffset) {
         return machines.stream()
-                .flatMap(machine -> machine.trimWarnings(lowMark).stream())
+                .flatMap(machine -> machine.trimWarnings(firstOffset).stream())
                 .toList();
     }
 

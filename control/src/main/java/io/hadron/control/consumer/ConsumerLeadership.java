@@ -104,12 +104,12 @@ final class ConsumerLeadership {
         }
         replayed = true;
         long end = partition.log().committedEnd();
-        long lowMark = partition.firstOffset();
+        long firstOffset = partition.firstOffset();
         if (awaitsOffsetsBeyond(end) || stopsForReadersBeyond(end)) {
             return;
         }
         for (LogMachine machine : machines) {
-            if (!machine.lead(lowMark, end)) {
+            if (!machine.lead(firstOffset, end)) {
                 endTerm(StopReason.LOG_LOST);
                 return;
             }
@@ -174,7 +174,7 @@ final class ConsumerLeadership {
         }
     }
 
-    void partitionAdvanced(long committedEnd, long lowMark) {
+    void partitionAdvanced(long committedEnd, long firstOffset) {
         if (!leading.getAsBoolean()) {
             lead();
             return;
@@ -183,7 +183,7 @@ final class ConsumerLeadership {
             resume();
         }
         for (LogMachine machine : machines) {
-            machine.advanced(committedEnd, lowMark);
+            machine.advanced(committedEnd, firstOffset);
         }
     }
 

@@ -111,7 +111,7 @@ final class DeadLetterPublisher {
                             send(letter, found.batches().getFirst());
                             found.batches().forEach(batch -> batch.payload().release());
                         }
-                        case ReadResult.BelowLowMark _ -> send(letter, null);
+                        case ReadResult.Deleted _ -> send(letter, null);
                         case ReadResult.Damaged damaged ->
                                 later(
                                         letter,

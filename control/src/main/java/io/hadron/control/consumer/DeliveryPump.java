@@ -137,9 +137,9 @@ final class DeliveryPump {
                 HeldBatches group = heldFor(plan);
                 deliver(plan, group.take(found.batches(), plan.ranges(), widens(plan)));
             }
-            case ReadResult.BelowLowMark below -> {
+            case ReadResult.Deleted deleted -> {
                 leader.abandon(plan);
-                leader.step(new ConsumerInput.LogTrimmed(below.lowMark()));
+                leader.step(new ConsumerInput.LogTrimmed(deleted.firstOffset()));
             }
             case ReadResult.Overloaded _ -> {
                 leader.abandon(plan);

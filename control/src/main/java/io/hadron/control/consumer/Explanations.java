@@ -57,7 +57,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                     OffsetFate.LockedBy _,
                     OffsetFate.DeadLettering _,
                     OffsetFate.Undecided _,
-                    OffsetFate.BelowLowMark _ ->
+                    OffsetFate.BelowFirstOffset _ ->
                     false;
         };
     }
@@ -198,11 +198,11 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                                     + TransactionIds.text(lock.transaction())
                                     + ", which has not ended",
                             lock.transaction());
-            case OffsetFate.BelowLowMark below ->
+            case OffsetFate.BelowFirstOffset below ->
                     answer(
                             "REMOVED",
                             "retention has removed it; the first offset still there is "
-                                    + below.lowMark());
+                                    + below.firstOffset());
             case OffsetFate.AheadOfHead ahead -> ahead(ahead, offset);
             case OffsetFate.InFlight flight ->
                     answer(

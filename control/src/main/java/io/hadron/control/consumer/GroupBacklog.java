@@ -35,13 +35,13 @@ record GroupBacklog(ConsumerMachine machine, StreamController partition) {
         return all;
     }
 
-    List<NamingText> trimWarnings(long lowMark, Function<ObjectId, String> groupName) {
+    List<NamingText> trimWarnings(long firstOffset, Function<ObjectId, String> groupName) {
         List<NamingText> warnings = new ArrayList<>();
         String place = partition.place().toString();
         for (ObjectId id : machine.groups()) {
             GroupReport report = Objects.requireNonNull(machine.report(id));
-            GroupReport.Before before = report.before(lowMark);
-            long unread = Math.max(0, lowMark - report.head());
+            GroupReport.Before before = report.before(firstOffset);
+            long unread = Math.max(0, firstOffset - report.head());
             if (before.unfinished() + before.delayed() + unread > 0) {
                 warnings.add(
                         NamingText.of(place + ": ")

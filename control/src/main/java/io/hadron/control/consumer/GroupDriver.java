@@ -38,7 +38,7 @@ final class GroupDriver implements LogMachine {
     private final DeliveryPump pump;
     private final Runnable onDefect;
     private long seenEnd;
-    private long seenLowMark;
+    private long seenFirstOffset;
 
     /**
      * @param onDefect runs at the end of a turn in which a machine has failed; it must end the term
@@ -152,16 +152,16 @@ final class GroupDriver implements LogMachine {
     }
 
     @Override
-    public boolean lead(long lowMark, long committedEnd) {
+    public boolean lead(long firstOffset, long committedEnd) {
         seenEnd = committedEnd;
-        seenLowMark = lowMark;
+        seenFirstOffset = firstOffset;
         // The machine cannot lead with these groups, so their deletion is logged first.
         for (ObjectId id : readersBeyond(committedEnd)) {
             byte[] record = ConsumerEntryCodec.encode(List.of(new ConsumerEntry.GroupRemoved(id)));
             machine().replay(ByteBuffer.wrap(record));
             journal.append(stored, record, leader.wallMs());
         }
-        return leader.lead(lowMark, committedEnd);
+        return leader.lead(firstOffset, committedEnd);
     }
 
     @Override
@@ -190,10 +190,10 @@ final class GroupDriver implements LogMachine {
     }
 
     @Override
-    public void advanced(long committedEnd, long lowMark) {
-        if (lowMark > seenLowMark) {
-            seenLowMark = lowMark;
-            leader.step(new ConsumerInput.LogTrimmed(lowMark));
+    public void advanced(long committedEnd, long firstOffset) {
+        if (firstOffset > seenFirstOffset) {
+            seenFirstOffset = firstOffset;
+            leader.step(new ConsumerInput.LogTrimmed(firstOffset));
         }
         if (committedEnd > seenEnd) {
             seenEnd = committedEnd;
@@ -232,8 +232,9 @@ final class GroupDriver implements LogMachine {
     }
 
     @Override
-    public List<NamingText> trimWarnings(long lowMark) {
-        return new GroupBacklog(machine(), partition).trimWarnings(lowMark, directory::groupName);
+    public List<NamingText> trimWarnings(long firstOffset) {
+        return new GroupBacklog(machine(), partition)
+                .trimWarnings(firstOffset, directory::groupName);
     }
 
     private ConsumerMachine machine() {

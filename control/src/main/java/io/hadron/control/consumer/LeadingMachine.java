@@ -106,11 +106,11 @@ final class LeadingMachine {
     // ------------------------------------------------------------------ term
 
     /** Begins a term. False if the groups' progress does not fit the partition. */
-    boolean lead(long lowMark, long committedEnd) {
+    boolean lead(long firstOffset, long committedEnd) {
         ConsumerStep first;
         try {
             stored.machine().losses(partition.losses().ofReaders());
-            first = stored.machine().lead(log.term(), lowMark, committedEnd, clock.millis());
+            first = stored.machine().lead(log.term(), firstOffset, committedEnd, clock.millis());
         } catch (InvariantViolation | IllegalArgumentException e) {
             // Possible after a forced recovery from a replica that lacked committed records.
             givenUp.because(StopReason.LOG_LOST, e);

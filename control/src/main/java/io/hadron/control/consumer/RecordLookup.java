@@ -73,7 +73,7 @@ final class RecordLookup {
                                         batches.forEach(batch -> batch.payload().release());
                                     }
                                 }
-                                case ReadResult.BelowLowMark _ -> action.accept(List.of());
+                                case ReadResult.Deleted _ -> action.accept(List.of());
                                 case ReadResult.Overloaded busy ->
                                         failed.accept(
                                                 Failures.of(ErrorCode.OVERLOADED, busy.what()));

@@ -1,5 +1,6 @@
 package io.hadron.control.journal;
 
+import io.hadron.control.log.LogRead;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
@@ -341,7 +342,7 @@ public final class ConsumerJournal {
                 }
                 yield false; // otherwise the log is read again after its repair
             }
-            case ReadResult.BelowLowMark below -> {
+            case LogRead.BelowLowMark below -> {
                 // Snapshot and low mark change in one write, so one of them is damaged.
                 lose(
                         StopReason.DAMAGED,

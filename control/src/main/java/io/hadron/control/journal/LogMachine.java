@@ -30,7 +30,7 @@ public interface LogMachine {
      *
      * @return false if the machine has given up
      */
-    boolean lead(long lowMark, long committedEnd);
+    boolean lead(long firstOffset, long committedEnd);
 
     /** Brings the machine in line with the schema. Only within a term. */
     void configure();
@@ -39,7 +39,7 @@ public interface LogMachine {
     void resume();
 
     /** The bounds of the partition may have moved. Only within a term. */
-    void advanced(long committedEnd, long lowMark);
+    void advanced(long committedEnd, long firstOffset);
 
     /** Looks for work and sets the timers, at the end of this turn. */
     void queueFlush();
@@ -57,5 +57,5 @@ public interface LogMachine {
     List<ObjectBacklog> backlog();
 
     /** Names the objects that still need records of the partition below this offset. */
-    List<NamingText> trimWarnings(long lowMark);
+    List<NamingText> trimWarnings(long firstOffset);
 }

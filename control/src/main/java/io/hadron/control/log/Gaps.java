@@ -19,7 +19,7 @@ final class Gaps {
      * Lets the first batch begin at an offset if the batch is a gap around that offset. Takes over
      * the references.
      */
-    static ReadResult from(long offset, ReadResult result) {
+    static LogRead from(long offset, LogRead result) {
         if (!(result instanceof ReadResult.Batches(List<StoredBatch> found))
                 || found.isEmpty()
                 || !isGapAround(found.getFirst(), offset)) {

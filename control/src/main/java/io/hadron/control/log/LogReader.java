@@ -56,8 +56,7 @@ public final class LogReader {
      *     comes from memory
      * @return whether {@code then} was called already
      */
-    public boolean read(
-            ReplicaLog log, long from, long end, int maxBytes, Consumer<ReadResult> then) {
+    public boolean read(ReplicaLog log, long from, long end, int maxBytes, Consumer<LogRead> then) {
         return read(log, from, end, maxBytes, readers, then);
     }
 
@@ -68,9 +67,9 @@ public final class LogReader {
             long end,
             int maxBytes,
             DiskReads threads,
-            Consumer<ReadResult> then) {
+            Consumer<LogRead> then) {
         if (from < log.lowMark()) {
-            then.accept(new ReadResult.BelowLowMark(log.lowMark()));
+            then.accept(new LogRead.BelowLowMark(log.lowMark()));
             return true;
         }
         if (from >= end) {
@@ -94,7 +93,7 @@ public final class LogReader {
         long logEnd = log.endOffset();
         int passes = log.passes();
         threads.execute(() -> {
-            ReadResult result;
+            LogRead result;
             try {
                 result = readFromDisk(log.group(), from, sure, maxBytes, buffers, threads.once());
                 if (result instanceof ReadResult.Batches(List<StoredBatch> found)
@@ -116,7 +115,7 @@ public final class LogReader {
                         });
                 return;
             }
-            ReadResult found = result;
+            LogRead found = result;
             log.shard()
                     .execute(() -> {
                         if (passes != log.passes()
@@ -150,7 +149,7 @@ public final class LogReader {
      * Reports damage to the log. If the copy is being repaired, the reader should retry: another
      * node will lead soon.
      */
-    private static ReadResult judged(ReplicaLog log, ReadResult result) {
+    private static LogRead judged(ReplicaLog log, LogRead result) {
         if (result instanceof ReadResult.Damaged damaged) {
             log.damaged(damaged);
             if (log.isRepairing()) {
@@ -164,13 +163,13 @@ public final class LogReader {
      * Like {@link #read}, but blocks on the disk. Use it only where the log is short and the group
      * must wait anyway. Returns no batches if none are written yet.
      */
-    public ReadResult readNow(ReplicaLog log, long from, long end, int maxBytes) {
+    public LogRead readNow(ReplicaLog log, long from, long end, int maxBytes) {
         List<StoredBatch> cached = log.tail().read(from, end, maxBytes);
         long sure = Math.min(end, log.unsureFrom());
         if (!cached.isEmpty() || from >= sure) {
             return new ReadResult.Batches(cached);
         }
-        ReadResult found = readFromDisk(log.group(), from, sure, maxBytes);
+        LogRead found = readFromDisk(log.group(), from, sure, maxBytes);
         if (found instanceof ReadResult.Damaged damaged) {
             log.damaged(damaged);
         }
@@ -181,13 +180,13 @@ public final class LogReader {
      * Reads from disk on the caller's thread, into heap memory. For groups that cannot continue
      * without the data: a lack of direct buffers must not stop them.
      */
-    public ReadResult readFromDisk(long group, long from, long end, int maxBytes) {
+    public LogRead readFromDisk(long group, long from, long end, int maxBytes) {
         // A node opens thousands of short logs at its start: none needs a buffer of full size.
         int room = Math.clamp(store.bounds(group).sizeBytes(), 1, maxBytes);
         return readFromDisk(group, from, end, room, ON_HEAP, false);
     }
 
-    private ReadResult readFromDisk(
+    private LogRead readFromDisk(
             long group, long from, long end, int maxBytes, BufferPool pool, boolean once) {
         int room = maxBytes;
         while (true) {
@@ -211,7 +210,7 @@ public final class LogReader {
                 }
                 case ReadOutcome.TooSmall tooSmall -> room = tooSmall.neededBytes();
                 case ReadOutcome.BelowLowMark below -> {
-                    return new ReadResult.BelowLowMark(below.lowMark());
+                    return new LogRead.BelowLowMark(below.lowMark());
                 }
                 case ReadOutcome.EndOfLog _ -> {
                     return new ReadResult.Batches(List.of());

@@ -101,7 +101,7 @@ final class LogSender {
         ahead.read(read, result -> done(read, Gaps.from(read.from(), result)));
     }
 
-    private void done(ReplicationEffect.ReadEntries read, ReadResult result) {
+    private void done(ReplicationEffect.ReadEntries read, LogRead result) {
         switch (result) {
             case ReadResult.Batches found when found.batches().isEmpty() -> early.add(read);
             case ReadResult.Batches found
@@ -112,7 +112,7 @@ final class LogSender {
                 gone(read, log.lowMark());
             }
             case ReadResult.Batches found -> answer(read, found.batches());
-            case ReadResult.BelowLowMark below -> gone(read, below.lowMark());
+            case LogRead.BelowLowMark below -> gone(read, below.lowMark());
             case ReadResult.Overloaded _ -> again(read, RETRY_MS);
             // The machine asks again when it gets no result for a while.
             case ReadResult.Damaged damaged ->

@@ -47,7 +47,7 @@ final class ReadAhead {
      * @param then receives the result on the shard, unless the term ends first or the replica
      *     requests something else
      */
-    void read(ReadEntries read, Consumer<ReadResult> then) {
+    void read(ReadEntries read, Consumer<LogRead> then) {
         ReadLane lane = lanes.get(read.to());
         if (lane != null && lane.serves(read, then)) {
             return;

@@ -36,7 +36,7 @@ final class ReadLane {
     private final LogServices services;
     private final DiskReads reads;
     private final int messageBytes;
-    private final BiConsumer<ReadEntries, Consumer<ReadResult>> again;
+    private final BiConsumer<ReadEntries, Consumer<LogRead>> again;
     private final Deque<Part> parts = new ArrayDeque<>();
 
     /** Offsets per part; 0 if no estimate is possible. */
@@ -55,7 +55,7 @@ final class ReadLane {
             ReplicaLog log,
             LogServices services,
             DiskReads reads,
-            BiConsumer<ReadEntries, Consumer<ReadResult>> again) {
+            BiConsumer<ReadEntries, Consumer<LogRead>> again) {
         this.log = log;
         this.services = services;
         this.messageBytes = services.host().sizes().messageBytes();
@@ -63,17 +63,17 @@ final class ReadLane {
         this.again = again;
     }
 
-    private record Request(ReadEntries read, Consumer<ReadResult> then) {}
+    private record Request(ReadEntries read, Consumer<LogRead> then) {}
 
     /** One read. A read that the replica requested is answered with its result, good or bad. */
-    static final class Part implements Consumer<ReadResult> {
+    static final class Part implements Consumer<LogRead> {
         private final long from;
-        private final @Nullable Consumer<ReadResult> asked;
+        private final @Nullable Consumer<LogRead> asked;
 
         /** Null until the read goes to disk. */
         private @Nullable ReadLane lane;
 
-        private @Nullable ReadResult result;
+        private @Nullable LogRead result;
         private boolean dropped;
 
         /** The passes of compaction before the result. */
@@ -82,13 +82,13 @@ final class ReadLane {
         /**
          * @param asked receives a result from memory; null for a part that is read ahead
          */
-        Part(long from, @Nullable Consumer<ReadResult> asked) {
+        Part(long from, @Nullable Consumer<LogRead> asked) {
             this.from = from;
             this.asked = asked;
         }
 
         @Override
-        public void accept(ReadResult found) {
+        public void accept(LogRead found) {
             if (dropped) {
                 release(found);
             } else if (lane != null) {
@@ -100,7 +100,7 @@ final class ReadLane {
             }
         }
 
-        private void release(ReadResult found) {
+        private void release(LogRead found) {
             if (found instanceof ReadResult.Batches(List<StoredBatch> batches)) {
                 batches.forEach(batch -> batch.payload().release());
             }
@@ -123,7 +123,7 @@ final class ReadLane {
     }
 
     /** Takes over a requested read that goes to disk. */
-    void begin(Part part, ReadEntries read, Consumer<ReadResult> then) {
+    void begin(Part part, ReadEntries read, Consumer<LogRead> then) {
         part.lane = this;
         parts.add(part);
         waiting = new Request(read, then);
@@ -134,7 +134,7 @@ final class ReadLane {
      * Accepts a request if this lane has read, or is reading, the entries. Otherwise drops all
      * parts and returns false.
      */
-    boolean serves(ReadEntries read, Consumer<ReadResult> then) {
+    boolean serves(ReadEntries read, Consumer<LogRead> then) {
         Part head = parts.peek();
         if (head == null || read.from() < log.lowMark() || !mayServe(head, read)) {
             drop();
@@ -168,7 +168,7 @@ final class ReadLane {
         if (request == null || head == null || head.result == null) {
             return;
         }
-        ReadResult result = head.result;
+        LogRead result = head.result;
         waiting = null;
         if (!mayServe(head, request.read)) {
             again.accept(request.read, request.then);

@@ -3,23 +3,23 @@ package io.hadron.control.log;
 import io.hadron.control.shard.StoredBatch;
 import java.util.List;
 
-/** The result of reading a log. */
+/** The result of reading a partition. */
 public sealed interface ReadResult {
     /**
      * Consecutive batches; the first one holds the requested offset. Empty at the end of the log.
      * The receiver owns one reference to each.
      */
-    record Batches(List<StoredBatch> batches) implements ReadResult {}
+    record Batches(List<StoredBatch> batches) implements ReadResult, LogRead {}
 
-    /** The offset was deleted by retention. */
-    record BelowLowMark(long lowMark) implements ReadResult {}
+    /** The offset was deleted for good, by retention or on request. */
+    record Deleted(long firstOffset) implements ReadResult {}
 
     /** The data on disk failed its check. */
-    record Damaged(long offset, String what) implements ReadResult {}
+    record Damaged(long offset, String what) implements ReadResult, LogRead {}
 
     /**
      * The node has no memory for reads now, or is repairing its copy of the log. Retry a little
      * later.
      */
-    record Overloaded(String what) implements ReadResult {}
+    record Overloaded(String what) implements ReadResult, LogRead {}
 }

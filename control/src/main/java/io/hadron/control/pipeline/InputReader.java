@@ -101,8 +101,8 @@ final class InputReader {
         long floor =
                 Math.max(
                         partition.start().offset(),
-                        result instanceof ReadResult.BelowLowMark below
-                                ? below.lowMark()
+                        result instanceof ReadResult.Deleted deleted
+                                ? deleted.firstOffset()
                                 : partition.intents().floor());
         if (first < floor) {
             receiver.lost(first, Math.min(floor, end), view);

@@ -109,7 +109,7 @@ final class OfferPages implements InputReader.Receiver {
         ReplicaLog input = siblings.writer.partition.log();
         // A mirror that was promoted without any record shows no sign of its loss.
         if ((ask.getOrigin() == 0 && !siblings.writer.partition.visible().mayHaveLost())
-                || ask.getSeen() <= input.lowMark()
+                || ask.getSeen() <= siblings.writer.partition.firstBatchOffset()
                 || originAt(Math.max(0, input.committedEnd() - 1)) == 0) {
             return false;
         }

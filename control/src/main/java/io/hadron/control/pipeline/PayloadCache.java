@@ -1,5 +1,6 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.control.log.LogRead;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
@@ -232,7 +233,7 @@ final class PayloadCache {
                             reader.read(log, offset, log.committedEnd(), bytes, this::arrived));
         }
 
-        private void arrived(ReadResult result) {
+        private void arrived(LogRead result) {
             switch (result) {
                 case ReadResult.Batches(List<StoredBatch> batches) when !batches.isEmpty() -> {
                     long offset = wanted();
@@ -247,7 +248,7 @@ final class PayloadCache {
                 }
                 case ReadResult.Batches _, ReadResult.Overloaded _ ->
                         log.shard().schedule(RETRY_MS, this::run);
-                case ReadResult.BelowLowMark _ ->
+                case LogRead.BelowLowMark _ ->
                         fail(
                                 ErrorCode.UNAVAILABLE,
                                 "the inputs have moved within the pipelines' log");

@@ -65,17 +65,17 @@ record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
                 .putAllStages(stages);
     }
 
-    List<NamingText> trimWarnings(long lowMark) {
+    List<NamingText> trimWarnings(long firstOffset) {
         List<NamingText> warnings = new ArrayList<>();
         for (ObjectId id : pipelines.ids()) {
             PipelineView view = Objects.requireNonNull(pipelines.pipeline(id));
-            if (view.head() < lowMark) {
+            if (view.head() < firstOffset) {
                 warnings.add(
                         NamingText.of(partition.place() + ": ")
                                 .naming(Kind.PIPELINE, "the pipeline ", view.name())
                                 .then(
                                         " loses "
-                                                + (lowMark - view.head())
+                                                + (firstOffset - view.head())
                                                 + " offsets that it had not read; its open instances keep their events"));
             }
         }

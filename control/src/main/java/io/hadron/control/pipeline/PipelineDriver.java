@@ -92,7 +92,7 @@ public final class PipelineDriver implements LogMachine {
     }
 
     @Override
-    public boolean lead(long lowMark, long committedEnd) {
+    public boolean lead(long firstOffset, long committedEnd) {
         return true; // the schema decides whether a term is needed
     }
 
@@ -114,7 +114,7 @@ public final class PipelineDriver implements LogMachine {
     public void resume() {}
 
     @Override
-    public void advanced(long committedEnd, long lowMark) {
+    public void advanced(long committedEnd, long firstOffset) {
         queueFlush();
     }
 
@@ -154,10 +154,10 @@ public final class PipelineDriver implements LogMachine {
     }
 
     @Override
-    public List<NamingText> trimWarnings(long lowMark) {
+    public List<NamingText> trimWarnings(long firstOffset) {
         return term == null
                 ? List.of()
-                : new PipelineBacklog(view(), partition).trimWarnings(lowMark);
+                : new PipelineBacklog(view(), partition).trimWarnings(firstOffset);
     }
 
     PipelinesView view() {

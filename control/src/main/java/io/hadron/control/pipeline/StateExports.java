@@ -271,10 +271,10 @@ public final class StateExports {
 
     public static StateSummary.Builder summary(PipelineView view, StreamController partition) {
         StateExport.Summary work = view.copySummary();
-        long lowMark = partition.firstOffset();
-        StateSummary.Builder summary = StateSummary.newBuilder().setLowMark(lowMark);
+        long firstOffset = partition.firstOffset();
+        StateSummary.Builder summary = StateSummary.newBuilder().setLowMark(firstOffset);
         if (PipelineBacklog.lag(view, partition) > 0) {
-            summary.setUnreadFrom(Math.max(view.head(), lowMark));
+            summary.setUnreadFrom(Math.max(view.head(), firstOffset));
         }
         return summary.setOpen(view.counts().open())
                 .setReady(work.ready())

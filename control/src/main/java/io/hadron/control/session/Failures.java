@@ -61,16 +61,16 @@ public final class Failures {
     }
 
     /** The failure for an offset that retention has deleted or that does not exist yet. */
-    public static Failure outOfRange(long asked, long lowMark, long end) {
+    public static Failure outOfRange(long asked, long firstOffset, long end) {
         return builder(
                         ErrorCode.OFFSET_OUT_OF_RANGE,
                         "offset "
                                 + asked
                                 + " is not in the partition, which holds "
-                                + (lowMark < end
-                                        ? lowMark + " to " + (end - 1)
+                                + (firstOffset < end
+                                        ? firstOffset + " to " + (end - 1)
                                         : "no record; the next one gets offset " + end))
-                .setOffset(lowMark)
+                .setOffset(firstOffset)
                 .build();
     }
 }

@@ -71,7 +71,7 @@ record ContinuityCheck(
                                     found.forEach(batch -> batch.payload().release());
                                     then.accept(match);
                                 }
-                                case ReadResult.BelowLowMark _, ReadResult.Damaged _ ->
+                                case ReadResult.Deleted _, ReadResult.Damaged _ ->
                                         then.accept(Match.UNKNOWN);
                                 case ReadResult.Batches _, ReadResult.Overloaded _ ->
                                         fail(

@@ -199,7 +199,7 @@ public final class CoordinatorLog implements PartitionListener {
     }
 
     @Override
-    public void advanced(long committedEnd, long lowMark) {
+    public void advanced(long committedEnd, long firstOffset) {
         while (!uncommitted.isEmpty() && uncommitted.element().end() <= committedEnd) {
             uncommittedBytes -= uncommitted.remove().bytes();
         }

@@ -97,11 +97,11 @@ public final class FetchCall implements PartitionReader {
                 failed(partition.notServing());
             }
             case ReadResult.Batches found -> found(found.batches());
-            case ReadResult.BelowLowMark below ->
+            case ReadResult.Deleted deleted ->
                     failed(
                             Failures.outOfRange(
                                     request.getOffset(),
-                                    Math.max(below.lowMark(), partition.firstOffset()),
+                                    Math.max(deleted.firstOffset(), partition.firstOffset()),
                                     partition.log().committedEnd()));
             case ReadResult.Overloaded overloaded ->
                     failed(Failures.of(ErrorCode.OVERLOADED, overloaded.what()));

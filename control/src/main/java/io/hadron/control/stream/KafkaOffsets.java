@@ -66,7 +66,7 @@ public record KafkaOffsets(StreamController partition) {
             // Retention may have passed the offset during the read, and forgotten the dropped
             // batches.
             case ReadResult.Batches _ -> from < start() ? outOfRange(from) : null;
-            case ReadResult.BelowLowMark _ -> outOfRange(from);
+            case ReadResult.Deleted _ -> outOfRange(from);
             case ReadResult.Overloaded(String what) -> Failures.of(ErrorCode.OVERLOADED, what);
             case ReadResult.Damaged(long offset, String what) ->
                     Failures.of(

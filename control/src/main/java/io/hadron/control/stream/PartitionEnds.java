@@ -28,7 +28,7 @@ public final class PartitionEnds {
         reply.answer(
                 new PartitionEnd(
                         log.term(),
-                        log.lowMark(),
+                        partition.firstBatchOffset(),
                         end,
                         open.build(),
                         compaction == null ? 0 : compaction.passEnd(),

@@ -9,9 +9,10 @@ import io.hadron.core.partition.Intent;
  */
 public interface PartitionListener {
     /**
-     * Reports the current committed end and low mark. Both only grow while the partition serves.
+     * Reports the current committed end and first offset. Both only grow while the partition
+     * serves.
      */
-    void advanced(long committedEnd, long lowMark);
+    void advanced(long committedEnd, long firstOffset);
 
     /** An undecided intent has become visible, or was dropped. */
     default void decided(Intent intent) {}

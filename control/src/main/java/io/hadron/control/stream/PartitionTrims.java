@@ -58,15 +58,15 @@ final class PartitionTrims {
     /**
      * Deletes the committed batches that lie entirely below an offset.
      *
-     * @param then receives the new low mark on the shard
+     * @param then receives the new first offset on the shard
      */
     void before(long offset, Consumer<Long> then) {
         ReplicaLog log = partition.log();
         if (offset >= log.committedEnd()) {
             trimAsLeader(log.committedEnd());
-            then.accept(log.lowMark());
-        } else if (offset <= log.lowMark()) {
-            then.accept(log.lowMark());
+            then.accept(partition.firstBatchOffset());
+        } else if (offset <= partition.firstBatchOffset()) {
+            then.accept(partition.firstBatchOffset());
         } else {
             boolean _ =
                     partition.read(
@@ -79,7 +79,7 @@ final class PartitionTrims {
                                     found.batches().forEach(batch -> batch.payload().release());
                                     trimAsLeader(mark);
                                 }
-                                then.accept(log.lowMark());
+                                then.accept(partition.firstBatchOffset());
                             });
         }
     }

@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.log.LogRead;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.StoredState;
@@ -169,7 +170,7 @@ final class ProducerState {
                 }
                 yield List.of();
             }
-            case ReadResult result ->
+            case LogRead result ->
                     throw new IllegalStateException(
                             "the log of group "
                                     + group

@@ -216,11 +216,11 @@ public final class ReadChannel implements PartitionReader {
         switch (result) {
             case ReadResult.Batches found when found.batches().isEmpty() -> pause();
             case ReadResult.Batches found -> push(found.batches());
-            case ReadResult.BelowLowMark below ->
+            case ReadResult.Deleted deleted ->
                     failed(
                             Failures.outOfRange(
                                     next,
-                                    Math.max(below.lowMark(), partition.firstOffset()),
+                                    Math.max(deleted.firstOffset(), partition.firstOffset()),
                                     partition.log().committedEnd()));
             case ReadResult.Overloaded _ -> pause();
             case ReadResult.Damaged damaged ->

@@ -1,6 +1,7 @@
 package io.hadron.control.stream;
 
 import io.hadron.control.log.LogListener;
+import io.hadron.control.log.LogRead;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
@@ -120,9 +121,17 @@ public final class StreamController implements LogListener {
         return start;
     }
 
-    /** The low mark as readers see it. In a dense stream it may lie inside a batch. */
+    /**
+     * The records below this offset are deleted. In a dense stream it may lie inside a batch. The
+     * log's low mark only says where this replica's disk begins.
+     */
     public long firstOffset() {
-        return Math.max(log.lowMark(), start.offset());
+        return Math.max(firstBatchOffset(), start.offset());
+    }
+
+    /** The batches below this offset are deleted. It is always the start of a batch. */
+    public long firstBatchOffset() {
+        return log.lowMark();
     }
 
     public Losses losses() {
@@ -326,7 +335,16 @@ public final class StreamController implements LogListener {
 
     boolean read(long from, long end, int maxBytes, Consumer<ReadResult> then) {
         shard.checkThread();
-        return services.logs().reader().read(log, from, end, maxBytes, then);
+        return services.logs()
+                .reader()
+                .read(log, from, end, maxBytes, found -> then.accept(resultOf(found)));
+    }
+
+    private static ReadResult resultOf(LogRead found) {
+        return switch (found) {
+            case LogRead.BelowLowMark below -> new ReadResult.Deleted(below.lowMark());
+            case ReadResult result -> result;
+        };
     }
 
     /** The origin of an offset from the low mark on; 0 = its term began below feature level 14. */
@@ -382,7 +400,7 @@ public final class StreamController implements LogListener {
     /**
      * Deletes the committed batches that lie entirely below the offset.
      *
-     * @param then receives the new low mark on the shard
+     * @param then receives the new first offset on the shard
      */
     public void trim(long before, Consumer<Long> then) {
         shard.checkThread();

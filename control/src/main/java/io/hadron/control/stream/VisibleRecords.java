@@ -88,7 +88,7 @@ public record VisibleRecords(StreamController partition) {
 
     /** The first offset that may be served. */
     long first() {
-        return Math.max(partition.log().lowMark(), partition.intents().floor());
+        return Math.max(partition.firstBatchOffset(), partition.intents().floor());
     }
 
     private long cleanMark() {
@@ -126,7 +126,7 @@ public record VisibleRecords(StreamController partition) {
         long floor = Math.max(intents.floor(), partition.start().offset());
         if (from < floor) {
             found.batches().forEach(batch -> batch.payload().release());
-            return new ReadResult.BelowLowMark(floor);
+            return new ReadResult.Deleted(floor);
         }
         List<StoredBatch> shown = new ArrayList<>(found.batches().size());
         for (StoredBatch batch : found.batches()) {

@@ -28,7 +28,7 @@ public final class TransactionController implements PartitionListener {
     }
 
     @Override
-    public void advanced(long committedEnd, long lowMark) {
+    public void advanced(long committedEnd, long firstOffset) {
         // No answer may be given before the decisions of all earlier terms are applied.
         if (term == null
                 && partition.isServing()

@@ -141,7 +141,7 @@ class ReplicaLogTest {
 
         CompletableFuture<Integer> epoch = new CompletableFuture<>();
         on(() -> {
-            ReadResult now = reader.readNow(log, 1, 2, 1_000);
+            LogRead now = reader.readNow(log, 1, 2, 1_000);
             assertThat(now).isEqualTo(new ReadResult.Batches(List.of()));
             reader.read(log, 1, 2, 1_000, result -> read(result, epoch));
         });
@@ -335,7 +335,7 @@ class ReplicaLogTest {
         on(() -> assertThat(log.isToBeDropped(learning)).isTrue());
     }
 
-    private static void read(ReadResult result, CompletableFuture<Integer> epoch) {
+    private static void read(LogRead result, CompletableFuture<Integer> epoch) {
         if (!(result instanceof ReadResult.Batches found)) {
             epoch.completeExceptionally(new IllegalStateException(String.valueOf(result)));
             return;

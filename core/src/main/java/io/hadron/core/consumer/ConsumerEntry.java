@@ -158,8 +158,8 @@ public sealed interface ConsumerEntry {
     /** Key compaction has removed the records of waiting messages. From feature level 10 on. */
     record OffsetsReplaced(ObjectId group, OffsetRanges ranges) implements ConsumerEntry {}
 
-    /** Retention has deleted all records below the low mark. This affects all groups. */
-    record OffsetsTrimmed(long lowMark) implements ConsumerEntry {}
+    /** Retention has deleted all records below the first offset. This affects all groups. */
+    record OffsetsTrimmed(long firstOffset) implements ConsumerEntry {}
 
     record Seeked(ObjectId group, long epoch, long offset) implements ConsumerEntry {}
 

@@ -112,7 +112,7 @@ public final class ConsumerEntryCodec {
             }
             case OffsetsTrimmed e -> {
                 out.writeByte(10);
-                out.writeNumber(e.lowMark());
+                out.writeNumber(e.firstOffset());
             }
             case Seeked e -> {
                 out.writeByte(11);

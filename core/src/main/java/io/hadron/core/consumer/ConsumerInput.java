@@ -17,8 +17,8 @@ public sealed interface ConsumerInput {
      *
      * @param revision revision of the group's definition; ignored unless it is higher than the
      *     known revision
-     * @param startOffset position at which a new group starts, moved into the range from low mark
-     *     to committed end; ignored for an existing group
+     * @param startOffset position at which a new group starts, moved into the range from first
+     *     offset to committed end; ignored for an existing group
      */
     record GroupConfigured(ObjectId group, long revision, GroupSettings settings, long startOffset)
             implements ConsumerInput {}
@@ -79,10 +79,10 @@ public sealed interface ConsumerInput {
     record LogAdvanced(long committedEnd) implements ConsumerInput {}
 
     /**
-     * Retention has deleted all records below {@code lowMark}. Unfinished offsets below it are
+     * Retention has deleted all records below {@code firstOffset}. Unfinished offsets below it are
      * finished in every group, and counted.
      */
-    record LogTrimmed(long lowMark) implements ConsumerInput {}
+    record LogTrimmed(long firstOffset) implements ConsumerInput {}
 
     /**
      * These offsets have no record for consumers, because they are control batches or belong to
@@ -102,7 +102,7 @@ public sealed interface ConsumerInput {
     }
 
     /**
-     * Moves the group to an offset between low mark and committed end. A new epoch begins: no
+     * Moves the group to an offset between first offset and committed end. A new epoch begins: no
      * message is outstanding any more, and tokens of the old epoch are stale. Messages already
      * given up are still copied to the dead-letter stream.
      *

@@ -42,10 +42,11 @@ final class ConsumerLeader {
     }
 
     /** Decides the first entries of the term. */
-    ConsumerStep begin(long term, long lowMark) {
+    ConsumerStep begin(long term, long firstOffset) {
         Turn turn = new Turn(state, clock.nowMs());
         Map<GroupState, List<AttemptRange>> last = new LinkedHashMap<>();
-        state.groups().forEach(group -> last.put(group, DeadLetters.inLastAttempt(group, lowMark)));
+        state.groups()
+                .forEach(group -> last.put(group, DeadLetters.inLastAttempt(group, firstOffset)));
         turn.decide(new ConsumerEntry.TermBegun(term, turn.nowMs()));
         for (GroupState group : state.groups()) {
             GroupLeader leader = new GroupLeader();
@@ -54,7 +55,7 @@ final class ConsumerLeader {
             leader.firstNumber(group.nextNumber());
             leaders.put(group.id(), leader);
         }
-        trim(turn, lowMark);
+        trim(turn, firstOffset);
         last.forEach((group, ranges) -> DeadLetters.giveUpExhausted(turn, group, ranges));
         forEachGroup((group, leader) -> DeadLetters.ask(turn, group, leader));
         return turn.done();
@@ -80,7 +81,7 @@ final class ConsumerLeader {
             case ConsumerInput.LanesCommitted in -> desk.lanesCommitted(in);
             case ConsumerInput.LogAdvanced in ->
                     committedEnd = Math.max(committedEnd, in.committedEnd());
-            case ConsumerInput.LogTrimmed in -> trim(turn, in.lowMark());
+            case ConsumerInput.LogTrimmed in -> trim(turn, in.firstOffset());
             case ConsumerInput.SkipRange in -> skip(turn, in);
             case ConsumerInput.Settle in -> settle(turn, in);
             case ConsumerInput.LockMessages in -> locking.lock(turn, in);
@@ -178,16 +179,16 @@ final class ConsumerLeader {
         }
     }
 
-    private void trim(Turn turn, long lowMark) {
-        if (lowMark <= state.lowMark()) {
+    private void trim(Turn turn, long firstOffset) {
+        if (firstOffset <= state.firstOffset()) {
             return;
         }
-        committedEnd = Math.max(committedEnd, lowMark);
+        committedEnd = Math.max(committedEnd, firstOffset);
         TreeMap<ObjectId, Long> before = new TreeMap<>();
         state.groups()
                 .forEach(group ->
                         before.put(group.id(), group.tally().get(GroupTally.Count.TRIMMED)));
-        turn.decide(new ConsumerEntry.OffsetsTrimmed(lowMark));
+        turn.decide(new ConsumerEntry.OffsetsTrimmed(firstOffset));
         for (GroupState group : state.groups()) {
             long lost =
                     group.tally().get(GroupTally.Count.TRIMMED)

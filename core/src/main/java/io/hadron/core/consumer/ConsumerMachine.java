@@ -73,18 +73,18 @@ public final class ConsumerMachine {
      * delete the groups that differ.
      *
      * @param term the new term; at least as high as any term in the log
-     * @param lowMark the first offset that the partition still has
+     * @param firstOffset the first offset that the partition still has
      * @param committedEnd the offset after the partition's last committed record. It must lie above
      *     all delivered offsets, so the partition's own term must already be established
      * @throws io.hadron.core.machine.InvariantViolation if the partition ends below the head of a
      *     group
      */
-    public ConsumerStep lead(long term, long lowMark, long committedEnd, long nowMs) {
+    public ConsumerStep lead(long term, long firstOffset, long committedEnd, long nowMs) {
         Invariant.check(leader == null, "lead() called twice");
         Invariant.check(
-                lowMark <= committedEnd,
-                "low mark %d is above the committed end %d",
-                lowMark,
+                firstOffset <= committedEnd,
+                "first offset %d is above the committed end %d",
+                firstOffset,
                 committedEnd);
         for (GroupState group : state.groups()) {
             // New records at delivered offsets would be taken for finished, so the machine must
@@ -96,7 +96,7 @@ public final class ConsumerMachine {
                     committedEnd);
         }
         leader = new ConsumerLeader(state, committedEnd, nowMs);
-        return leader.begin(term, lowMark);
+        return leader.begin(term, firstOffset);
     }
 
     /**
@@ -132,7 +132,7 @@ public final class ConsumerMachine {
     public long knownEnd() {
         return state.groups().stream()
                 .mapToLong(GroupState::knownEnd)
-                .reduce(state.lowMark(), Math::max);
+                .reduce(state.firstOffset(), Math::max);
     }
 
     /** Sets how far the wall clock is ahead of the driver's clock; negative if behind. */
@@ -327,12 +327,12 @@ public final class ConsumerMachine {
     /** Returns the state of an offset in a group, or null if the group does not exist. */
     public @Nullable OffsetFate explain(ObjectId group, long offset) {
         GroupReport found = report(group);
-        return found == null ? null : found.explain(offset, state.lowMark());
+        return found == null ? null : found.explain(offset, state.firstOffset());
     }
 
     /** For tests: checks all invariants of the whole state, which is slow. */
     public void checkInvariants() {
-        state.groups().forEach(group -> GroupAudit.check(group, state.lowMark()));
+        state.groups().forEach(group -> GroupAudit.check(group, state.firstOffset()));
     }
 
     private ConsumerLeader leading() {

@@ -17,8 +17,10 @@ public sealed interface ConsumerOutcome {
 
     record MemberExists(ObjectId group, long member) implements ConsumerOutcome {}
 
-    /** The offset of a seek is outside the range from low mark to committed end, both inclusive. */
-    record OffsetOutOfRange(long offset, long lowMark, long committedEnd)
+    /**
+     * The offset of a seek is outside the range from first offset to committed end, both inclusive.
+     */
+    record OffsetOutOfRange(long offset, long firstOffset, long committedEnd)
             implements ConsumerOutcome {}
 
     /** The request exceeds one of the {@link ConsumerLimits}. */

@@ -15,7 +15,7 @@ final class ConsumerState {
     private final TreeMap<ObjectId, GroupState> groups = new TreeMap<>();
     private long term;
     private long lastMs;
-    private long lowMark;
+    private long firstOffset;
 
     /** See {@link ConsumerMachine#losses}. It is not stored: the metadata have it. */
     int losses;
@@ -29,8 +29,8 @@ final class ConsumerState {
         return lastMs;
     }
 
-    long lowMark() {
-        return lowMark;
+    long firstOffset() {
+        return firstOffset;
     }
 
     Collection<GroupState> groups() {
@@ -117,7 +117,7 @@ final class ConsumerState {
     void restore(long savedTerm, long savedLastMs, long savedLowMark) {
         term = savedTerm;
         lastMs = savedLastMs;
-        lowMark = savedLowMark;
+        firstOffset = savedLowMark;
     }
 
     void restore(GroupState group) {
@@ -136,8 +136,8 @@ final class ConsumerState {
         GroupState group = groups.get(entry.group());
         if (group == null) {
             Invariant.check(
-                    entry.startOffset() >= lowMark,
-                    "new group starts at %d, below the low mark",
+                    entry.startOffset() >= firstOffset,
+                    "new group starts at %d, below the first offset",
                     entry.startOffset());
             restore(
                     new GroupState(
@@ -152,12 +152,12 @@ final class ConsumerState {
 
     private void trimmed(ConsumerEntry.OffsetsTrimmed entry) {
         Invariant.check(
-                entry.lowMark() > lowMark,
-                "low mark %d is not above the previous one, %d",
-                entry.lowMark(),
-                lowMark);
-        lowMark = entry.lowMark();
-        groups.values().forEach(group -> group.trimmed(lowMark));
+                entry.firstOffset() > firstOffset,
+                "first offset %d is not above the previous one, %d",
+                entry.firstOffset(),
+                firstOffset);
+        firstOffset = entry.firstOffset();
+        groups.values().forEach(group -> group.trimmed(firstOffset));
     }
 
     private GroupState require(ObjectId id) {

@@ -62,14 +62,14 @@ final class DeadLetters {
     }
 
     /** Returns the messages whose last attempt ends with the term, in the order of offsets. */
-    static List<AttemptRange> inLastAttempt(GroupState group, long lowMark) {
+    static List<AttemptRange> inLastAttempt(GroupState group, long firstOffset) {
         List<AttemptRange> last = new ArrayList<>();
         group.inFlight()
                 .forEach(delivery -> {
                     OffsetRanges held =
                             group.locks().unlocked(MessagesInFlight.liveRanges(delivery));
                     TakeBack.visitAttempted(
-                            delivery, held.minus(held.below(lowMark)), collector(group, last));
+                            delivery, held.minus(held.below(firstOffset)), collector(group, last));
                 });
         last.sort(Comparator.comparingLong(AttemptRange::from));
         return last;

@@ -50,7 +50,7 @@ final class Following {
             return new ConsumerOutcome.LimitExceeded("members of a following group", 0);
         }
         GroupProgress progress =
-                input.progress().within(turn.state().lowMark(), committedEnd).limited();
+                input.progress().within(turn.state().firstOffset(), committedEnd).limited();
         if (!progress.equals(read(group))) {
             turn.decide(new ConsumerEntry.ProgressInstalled(group.id(), progress));
             leader.openPlan(null);

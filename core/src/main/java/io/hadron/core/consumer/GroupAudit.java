@@ -24,18 +24,21 @@ final class GroupAudit {
      * Checks that each offset below the head is outstanding in at most one place, that no offset
      * above the head is outstanding, and that all counts are right.
      */
-    static void check(GroupState group, long lowMark) {
-        new GroupAudit(group).check(lowMark);
+    static void check(GroupState group, long firstOffset) {
+        new GroupAudit(group).check(firstOffset);
     }
 
-    private void check(long lowMark) {
+    private void check(long firstOffset) {
         Invariant.check(
-                group.head() >= lowMark, "head %d is below the low mark %d", group.head(), lowMark);
+                group.head() >= firstOffset,
+                "head %d is below the first offset %d",
+                group.head(),
+                firstOffset);
         group.inFlight().forEach(this::checkDelivery);
         group.waiting()
                 .visit((from, to, attempts, notBeforeMs) -> {
                     Invariant.check(attempts >= 0, "negative attempts at offset %d", from);
-                    claim(from, to, lowMark);
+                    claim(from, to, firstOffset);
                     waiting += to - from;
                 });
         Invariant.check(
@@ -49,7 +52,9 @@ final class GroupAudit {
                 waiting,
                 group.waiting().count());
         checkLetters();
-        group.heldBack().delayed().visit((from, to, attempts, dueMs) -> claim(from, to, lowMark));
+        group.heldBack()
+                .delayed()
+                .visit((from, to, attempts, dueMs) -> claim(from, to, firstOffset));
         checkLanes();
         for (LockTable.Lock lock : group.locks().all()) {
             Invariant.check(

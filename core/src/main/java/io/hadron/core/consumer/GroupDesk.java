@@ -29,7 +29,7 @@ final class GroupDesk {
         }
         if (group == null || input.revision() > group.revision()) {
             GroupSettings before = group == null ? input.settings() : group.settings();
-            long start = Math.clamp(input.startOffset(), turn.state().lowMark(), committedEnd);
+            long start = Math.clamp(input.startOffset(), turn.state().firstOffset(), committedEnd);
             turn.decide(
                     new ConsumerEntry.GroupDefined(
                             input.group(), input.revision(), input.settings(), start));
@@ -105,9 +105,9 @@ final class GroupDesk {
         if (!leaders.containsKey(input.group())) {
             return new UnknownGroup(input.group());
         }
-        long lowMark = turn.state().lowMark();
-        if (input.offset() < lowMark || input.offset() > committedEnd) {
-            return new OffsetOutOfRange(input.offset(), lowMark, committedEnd);
+        long firstOffset = turn.state().firstOffset();
+        if (input.offset() < firstOffset || input.offset() > committedEnd) {
+            return new OffsetOutOfRange(input.offset(), firstOffset, committedEnd);
         }
         GroupState group = group(turn, input.group());
         Seeking.move(turn, group, input);

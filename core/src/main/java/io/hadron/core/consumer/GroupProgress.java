@@ -41,11 +41,11 @@ public record GroupProgress(long head, OffsetRanges unfinished, OffsetRanges can
         return new GroupProgress(lower, unfinished.below(lower), cancelled);
     }
 
-    /** Returns the progress in a log that has only the offsets {@code [lowMark, end)}. */
-    public GroupProgress within(long lowMark, long end) {
+    /** Returns the progress in a log that has only the offsets {@code [firstOffset, end)}. */
+    public GroupProgress within(long firstOffset, long end) {
         return new GroupProgress(
-                Math.clamp(head, lowMark, end),
-                unfinished.below(end).minus(unfinished.below(lowMark)),
-                cancelled.below(end).minus(cancelled.below(lowMark)));
+                Math.clamp(head, firstOffset, end),
+                unfinished.below(end).minus(unfinished.below(firstOffset)),
+                cancelled.below(end).minus(cancelled.below(firstOffset)));
     }
 }

@@ -179,13 +179,13 @@ public final class GroupReport {
         return oldest[0];
     }
 
-    OffsetFate explain(long offset, long lowMark) {
+    OffsetFate explain(long offset, long firstOffset) {
         OffsetFate letter = deadLettering(offset);
         if (letter != null) {
             return letter;
         }
-        if (offset < lowMark) {
-            return new OffsetFate.BelowLowMark(lowMark);
+        if (offset < firstOffset) {
+            return new OffsetFate.BelowFirstOffset(firstOffset);
         }
         if (offset >= group.head() && !isCancelled(offset)) {
             return new OffsetFate.AheadOfHead(group.head(), group.paused());

@@ -271,13 +271,13 @@ final class GroupState {
     }
 
     /**
-     * Finishes all offsets below the low mark.
+     * Finishes all offsets below the first offset.
      *
      * @return the number of offsets finished
      */
-    long trimmed(long lowMark) {
-        long dropped = drop(0, lowMark) + Math.max(0, lowMark - head);
-        head = Math.max(head, lowMark);
+    long trimmed(long firstOffset) {
+        long dropped = drop(0, firstOffset) + Math.max(0, firstOffset - head);
+        head = Math.max(head, firstOffset);
         tally.add(Count.TRIMMED, dropped);
         return dropped;
     }

@@ -4,7 +4,7 @@ package io.hadron.core.consumer;
 public sealed interface OffsetFate {
 
     /** Retention has deleted the message, and the group keeps no information about it. */
-    record BelowLowMark(long lowMark) implements OffsetFate {}
+    record BelowFirstOffset(long firstOffset) implements OffsetFate {}
 
     /** The message was not delivered yet in the group's current epoch. */
     record AheadOfHead(long head, boolean paused) implements OffsetFate {}

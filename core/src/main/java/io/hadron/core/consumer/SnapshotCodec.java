@@ -42,7 +42,7 @@ final class SnapshotCodec {
         out.writeByte(version);
         out.writeNumber(state.term());
         out.writeNumber(state.lastMs());
-        out.writeNumber(state.lowMark());
+        out.writeNumber(state.firstOffset());
         out.writeNumber(state.groupCount());
         state.groups().forEach(group -> write(group, version, out));
         return out.toBytes();

@@ -15,7 +15,7 @@ final class ConsumerModel {
     final TreeMap<ObjectId, ModelGroup> groups = new TreeMap<>();
     long term;
     long lastMs;
-    long lowMark;
+    long firstOffset;
     long nowMs;
     long shiftMs;
     long committedEnd;
@@ -26,7 +26,7 @@ final class ConsumerModel {
         groups.forEach((id, group) -> copy.groups.put(id, group.copy()));
         copy.term = term;
         copy.lastMs = lastMs;
-        copy.lowMark = lowMark;
+        copy.firstOffset = firstOffset;
         return copy;
     }
 
@@ -92,7 +92,7 @@ final class ConsumerModel {
             case ConsumerInput.MemberLeft in -> leave(in);
             case ConsumerInput.Seek in -> {
                 ModelGroup group = groups.get(in.group());
-                if (group != null && in.offset() >= lowMark && in.offset() <= committedEnd) {
+                if (group != null && in.offset() >= firstOffset && in.offset() <= committedEnd) {
                     group.seek(in.offset());
                 }
             }
@@ -100,7 +100,7 @@ final class ConsumerModel {
             case ConsumerInput.Resume in -> pause(in.group(), false);
             case ConsumerInput.LogAdvanced in ->
                     committedEnd = Math.max(committedEnd, in.committedEnd());
-            case ConsumerInput.LogTrimmed in -> trim(in.lowMark());
+            case ConsumerInput.LogTrimmed in -> trim(in.firstOffset());
             case ConsumerInput.SkipRange in -> {
                 if (groups.containsKey(in.group())) {
                     groups.get(in.group()).skip(in.ranges().below(committedEnd));
@@ -116,7 +116,7 @@ final class ConsumerModel {
     private void configure(ConsumerInput.GroupConfigured in) {
         ModelGroup group = groups.get(in.group());
         if (group == null) {
-            long start = Math.max(lowMark, in.startOffset());
+            long start = Math.max(firstOffset, in.startOffset());
             groups.put(in.group(), new ModelGroup(in.group(), in.revision(), in.settings(), start));
         } else if (in.revision() > group.revision) {
             group.revision = in.revision();
@@ -146,8 +146,8 @@ final class ConsumerModel {
     }
 
     private void trim(long mark) {
-        if (mark > lowMark) {
-            lowMark = mark;
+        if (mark > firstOffset) {
+            firstOffset = mark;
             committedEnd = Math.max(committedEnd, mark);
             groups.values().forEach(group -> group.dropBelow(mark));
         }

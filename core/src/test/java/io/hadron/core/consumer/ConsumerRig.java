@@ -25,7 +25,7 @@ final class ConsumerRig {
     private long term;
     private long nowMs = 1_000_000;
     private long end;
-    private long lowMark;
+    private long firstOffset;
     private long revision;
     private @Nullable DeliveryToken lastToken;
     private ConsumerEffect.@Nullable Deliver lastDeliver;
@@ -188,7 +188,7 @@ final class ConsumerRig {
 
     ConsumerRig lead() {
         machine.countsTakes(true);
-        return took(machine.lead(++term, lowMark, end, nowMs));
+        return took(machine.lead(++term, firstOffset, end, nowMs));
     }
 
     GroupStatus status() {

@@ -190,7 +190,7 @@ class ConsumerRulesTest {
         rig.step(new ConsumerInput.Seek(GROUP, 11));
         assertThat(rig.said())
                 .containsExactly(
-                        "refused: OffsetOutOfRange[offset=11, lowMark=0, committedEnd=10]");
+                        "refused: OffsetOutOfRange[offset=11, firstOffset=0, committedEnd=10]");
     }
 
     @Test
@@ -213,7 +213,7 @@ class ConsumerRulesTest {
         rig.step(new ConsumerInput.LogTrimmed(6));
         assertThat(rig.said()).containsExactly("skipped 6 TRIMMED");
         assertThat(rig.status().progress().head()).isEqualTo(6);
-        assertThat(rig.fate(2)).isEqualTo(new OffsetFate.BelowLowMark(6));
+        assertThat(rig.fate(2)).isEqualTo(new OffsetFate.BelowFirstOffset(6));
         rig.ack(1, 1, 2).step(new ConsumerInput.CreditGranted(GROUP, 1, 10)).push();
         assertThat(rig.said()).containsExactly("settled 0, stale 1", "to 1: 6-9");
         assertThat(rig.status().counters().trimmed()).isEqualTo(6);

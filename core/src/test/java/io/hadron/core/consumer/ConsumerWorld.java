@@ -53,7 +53,7 @@ final class ConsumerWorld {
     private long behindMs;
     private long term;
     private long end;
-    private long lowMark;
+    private long firstOffset;
     private long nextMember = 1;
 
     ConsumerWorld(long seed, Tamper tamper) {
@@ -123,8 +123,8 @@ final class ConsumerWorld {
             case 1, 2 -> step(new ConsumerInput.Pause(group));
             case 3, 4, 5 -> step(new ConsumerInput.Resume(group));
             case 6 -> {
-                lowMark = Math.min(end, lowMark + random.nextInt(6));
-                step(new ConsumerInput.LogTrimmed(lowMark));
+                firstOffset = Math.min(end, firstOffset + random.nextInt(6));
+                step(new ConsumerInput.LogTrimmed(firstOffset));
             }
             case 7 -> {
                 OffsetRanges some = verdicts.some(Math.max(0, end - 20));
@@ -150,7 +150,7 @@ final class ConsumerWorld {
     private void seek(ObjectId group) {
         long to = random.nextLong(end + 3);
         ConsumerStep step = step(new ConsumerInput.Seek(group, to));
-        boolean ok = to >= lowMark && to <= end;
+        boolean ok = to >= firstOffset && to <= end;
         assertThat(step.effects().contains(new ConsumerEffect.Reply(ConsumerOutcome.DONE)))
                 .isEqualTo(ok);
         if (ok) {
@@ -270,7 +270,9 @@ final class ConsumerWorld {
     }
 
     private ConsumerStep step(ConsumerInput input) {
-        if (input instanceof ConsumerInput.Seek s && s.offset() >= lowMark && s.offset() <= end) {
+        if (input instanceof ConsumerInput.Seek s
+                && s.offset() >= firstOffset
+                && s.offset() <= end) {
             open.stream()
                     .filter(p -> p.group().equals(s.group()))
                     .forEach(p -> movedPlans.add(p.id()));
@@ -375,7 +377,7 @@ final class ConsumerWorld {
     private void lead() {
         term += 1 + random.nextInt(2);
         checkers.values().forEach(HistoryChecker::termOver);
-        ConsumerStep step = twins.lead(term, lowMark, end, clock());
+        ConsumerStep step = twins.lead(term, firstOffset, end, clock());
         verdicts.forget();
         movedPlans.clear();
         took(step);
@@ -410,7 +412,7 @@ final class ConsumerWorld {
         checkers.forEach((group, checker) -> {
             skipped.forEach(checker::perhapsFinished);
             checker.headIs(twins.status(group).progress().head());
-            checker.nothingVanished(lowMark, end, ConsumerWorld::isRecord);
+            checker.nothingVanished(firstOffset, end, ConsumerWorld::isRecord);
         });
     }
 

@@ -197,9 +197,9 @@ final class HistoryChecker {
     }
 
     /** At the end, when everything is drained. */
-    void nothingVanished(long lowMark, long end, java.util.function.LongPredicate isRecord) {
+    void nothingVanished(long firstOffset, long end, java.util.function.LongPredicate isRecord) {
         List<Long> lost = new ArrayList<>();
-        for (long o = Math.max(from, lowMark); o < end; o++) {
+        for (long o = Math.max(from, firstOffset); o < end; o++) {
             if (isRecord.test(o)
                     && !acked.contains(o)
                     && !done.contains(o)

@@ -48,7 +48,8 @@ final class ModelComparison {
                             throw new AssertionError("the model has no transactions");
                     case OffsetFate.BehindKey _, OffsetFate.Delayed _ ->
                             throw new AssertionError("the model has no keys and no delays");
-                    case OffsetFate.BelowLowMark f -> place == null && offset < model.lowMark;
+                    case OffsetFate.BelowFirstOffset f ->
+                            place == null && offset < model.firstOffset;
                     case OffsetFate.AheadOfHead f -> place == null && offset >= group.head;
                     case OffsetFate.Finished f -> place == null && offset < group.head;
                     case OffsetFate.InFlight f ->

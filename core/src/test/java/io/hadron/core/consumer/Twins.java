@@ -41,13 +41,13 @@ final class Twins {
         model = restored;
     }
 
-    ConsumerStep lead(long term, long lowMark, long end, long nowMs) {
+    ConsumerStep lead(long term, long firstOffset, long end, long nowMs) {
         machine.countsTakes(countsTakes);
         model.countsTakes = countsTakes;
         if (comparing) {
-            model.lead(term, lowMark, end, nowMs);
+            model.lead(term, firstOffset, end, nowMs);
         }
-        return machine.lead(term, lowMark, end, nowMs);
+        return machine.lead(term, firstOffset, end, nowMs);
     }
 
     ConsumerStep step(ConsumerInput input, long nowMs) {

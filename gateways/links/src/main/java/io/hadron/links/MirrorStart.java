@@ -52,7 +52,7 @@ final class MirrorStart {
         if (led != null) {
             led.shard()
                     .execute(() -> {
-                        if (led.isServing() && before > led.log().lowMark()) {
+                        if (led.isServing() && before > led.firstBatchOffset()) {
                             led.trim(before, _ -> {});
                         }
                     });

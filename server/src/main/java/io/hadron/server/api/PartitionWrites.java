@@ -62,14 +62,15 @@ public final class PartitionWrites {
         /**
          * @param appendedMs the timestamp that the broker gave the records, or -1
          */
-        record Stored(long baseOffset, long lowMark, long appendedMs) implements Written {}
+        record Stored(long baseOffset, long firstOffset, long appendedMs) implements Written {}
 
         /**
          * @param records the indexes of the first records that break a rule of the stream
          */
         record Invalid(Failure failure, List<Integer> records) implements Written {}
 
-        record Refused(AppendRefusal reason, Failure failure, long lowMark) implements Written {}
+        record Refused(AppendRefusal reason, Failure failure, long firstOffset)
+                implements Written {}
     }
 
     /**

@@ -47,13 +47,13 @@ public record ReadRequests(PartitionLookup lookup) {
 
     private static OffsetResponse offsets(
             StreamController partition, long offset, OffsetRequest request) {
-        long lowMark = partition.firstOffset();
+        long firstOffset = partition.firstOffset();
         long end = partition.log().committedEnd();
         // A term without records shows a cursor beyond the end that its records are lost.
         boolean hasOwnMark = partition.spec().isDense() && !partition.log().isMirrorTerm();
         return OffsetResponse.newBuilder()
                 .setOffset(offset)
-                .setLowMark(lowMark)
+                .setLowMark(firstOffset)
                 .setOrigins(
                         request.getWithOrigins()
                                 ? ByteString.copyFrom(
@@ -68,7 +68,7 @@ public record ReadRequests(PartitionLookup lookup) {
                 .setHidden(
                         offset >= end
                                 ? 0
-                                : partition.visible().hiddenFrom(Math.max(offset, lowMark)))
+                                : partition.visible().hiddenFrom(Math.max(offset, firstOffset)))
                 .build();
     }
 

@@ -128,7 +128,7 @@ final class FinalRead {
         long lowMark = stream.firstOffset();
         for (SimGroup group : cluster.port().controller().consumerGroups()) {
             if (machine().explain(group.id(), lowMark)
-                    instanceof OffsetFate.BelowLowMark(long mark)) {
+                    instanceof OffsetFate.BelowFirstOffset(long mark)) {
                 lowMark = mark;
             }
         }

@@ -259,13 +259,13 @@ final class Produce {
         @Override
         public void answer(Written written, List<Payload> none) {
             switch (written) {
-                case Written.Stored(long baseOffset, long lowMark, long appendedMs) -> {
+                case Written.Stored(long baseOffset, long firstOffset, long appendedMs) -> {
                     if (producerId >= 0 && !firstBatches.isEmpty()) {
                         firstBatches.stored(key(), sequence);
                     }
                     answer.setBaseOffset(baseOffset)
                             .setLogAppendTimeMs(appendedMs)
-                            .setLogStartOffset(lowMark);
+                            .setLogStartOffset(firstOffset);
                     open.done();
                 }
                 case Written.Invalid(Failure failure, List<Integer> records) -> {
@@ -279,8 +279,8 @@ final class Produce {
                             untimely ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD,
                             failure.getMessage());
                 }
-                case Written.Refused(AppendRefusal reason, Failure failure, long lowMark) -> {
-                    answer.setLogStartOffset(lowMark);
+                case Written.Refused(AppendRefusal reason, Failure failure, long firstOffset) -> {
+                    answer.setLogStartOffset(firstOffset);
                     refuse(
                             KafkaErrors.of(reason),
                             failure.getMessage()

@@ -31,7 +31,7 @@ public record Redaction(Guard guard) {
     private static final String HIDDEN = "(needs the right consume)";
 
     /** The result of a trim. Only a redaction turns it into an answer. */
-    public record Trimmed(long lowMark, List<NamingText> warnings) {}
+    public record Trimmed(long firstOffset, List<NamingText> warnings) {}
 
     public ChangeResponse of(ChangeResponse response) {
         ChangeResponse.Builder shown = response.toBuilder();
@@ -59,7 +59,7 @@ public record Redaction(Guard guard) {
 
     public TrimResponse of(Trimmed trimmed) {
         return TrimResponse.newBuilder()
-                .setLowMark(trimmed.lowMark())
+                .setLowMark(trimmed.firstOffset())
                 .addAllWarnings(trimmed.warnings().stream().map(names()::shown).toList())
                 .build();
     }

@@ -36,6 +36,6 @@ final class CommittedGroup {
     /** Whether the group will never deliver the offset again. */
     boolean hasFinished(long offset) {
         OffsetFate fate = machine.explain(group, offset);
-        return fate instanceof OffsetFate.Finished || fate instanceof OffsetFate.BelowLowMark;
+        return fate instanceof OffsetFate.Finished || fate instanceof OffsetFate.BelowFirstOffset;
     }
 }
