@@ -35,6 +35,7 @@
     <module>gateways/http</module>
     <module>gateways/kafka</module>
     <module>gateways/links</module>
+    <module>gateways/tier</module>
     <module>cli</module>
     <module>tests/fixtures</module>
     <module>tests/plugin-fixtures</module>
@@ -243,6 +244,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-links</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-tier</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
