@@ -118,7 +118,7 @@ final class DeadLetterPublisher {
                                         Failures.of(
                                                 ErrorCode.UNAVAILABLE,
                                                 "the original cannot be read: " + damaged.what()));
-                        case ReadResult.Batches _, ReadResult.Overloaded _ ->
+                        case ReadResult.Batches _, ReadResult.Overloaded _, ReadResult.TierWait _ ->
                                 later(
                                         letter,
                                         Failures.of(

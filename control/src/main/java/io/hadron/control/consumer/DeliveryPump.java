@@ -141,7 +141,7 @@ final class DeliveryPump {
                 leader.abandon(plan);
                 leader.step(new ConsumerInput.LogTrimmed(deleted.firstOffset()));
             }
-            case ReadResult.Overloaded _ -> {
+            case ReadResult.Overloaded _, ReadResult.TierWait _ -> {
                 leader.abandon(plan);
                 clear(); // held batches use the memory that is short
                 pause();

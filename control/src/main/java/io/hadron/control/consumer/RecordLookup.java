@@ -77,6 +77,9 @@ final class RecordLookup {
                                 case ReadResult.Overloaded busy ->
                                         failed.accept(
                                                 Failures.of(ErrorCode.OVERLOADED, busy.what()));
+                                case ReadResult.TierWait busy ->
+                                        failed.accept(
+                                                Failures.of(ErrorCode.OVERLOADED, busy.what()));
                                 case ReadResult.Damaged bad ->
                                         failed.accept(
                                                 Failures.of(

@@ -14,6 +14,12 @@ public sealed interface ReadResult {
     /** The offset was deleted for good, by retention or on request. */
     record Deleted(long firstOffset) implements ReadResult {}
 
+    /**
+     * The batches are in the tier, and have not arrived yet. Only this reader has to wait. The
+     * result comes after a pause, so the reader may ask again at once.
+     */
+    record TierWait(String what) implements ReadResult {}
+
     /** The data on disk failed its check. */
     record Damaged(long offset, String what) implements ReadResult, LogRead {}
 

@@ -73,7 +73,9 @@ record ContinuityCheck(
                                 }
                                 case ReadResult.Deleted _, ReadResult.Damaged _ ->
                                         then.accept(Match.UNKNOWN);
-                                case ReadResult.Batches _, ReadResult.Overloaded _ ->
+                                case ReadResult.Batches _,
+                                        ReadResult.Overloaded _,
+                                        ReadResult.TierWait _ ->
                                         fail(
                                                 ErrorCode.OVERLOADED,
                                                 " cannot read offset " + print.offset() + " now");

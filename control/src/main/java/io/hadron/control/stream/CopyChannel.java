@@ -211,7 +211,10 @@ public final class CopyChannel implements PartitionReader {
                 }
                 batches.forEach(batch -> batch.payload().release());
             }
-            case ReadResult.Batches _, ReadResult.Overloaded _, ReadResult.Deleted _ -> {
+            case ReadResult.Batches _,
+                    ReadResult.Overloaded _,
+                    ReadResult.TierWait _,
+                    ReadResult.Deleted _ -> {
                 waiting = true;
                 partition.shard().schedule(RETRY_MS, this::dataArrived);
             }

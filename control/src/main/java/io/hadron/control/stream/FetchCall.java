@@ -105,6 +105,8 @@ public final class FetchCall implements PartitionReader {
                                     partition.log().committedEnd()));
             case ReadResult.Overloaded overloaded ->
                     failed(Failures.of(ErrorCode.OVERLOADED, overloaded.what()));
+            case ReadResult.TierWait overloaded ->
+                    failed(Failures.of(ErrorCode.OVERLOADED, overloaded.what()));
             case ReadResult.Damaged damaged ->
                     failed(
                             Failures.of(

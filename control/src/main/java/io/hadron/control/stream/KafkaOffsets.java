@@ -68,6 +68,7 @@ public record KafkaOffsets(StreamController partition) {
             case ReadResult.Batches _ -> from < start() ? outOfRange(from) : null;
             case ReadResult.Deleted _ -> outOfRange(from);
             case ReadResult.Overloaded(String what) -> Failures.of(ErrorCode.OVERLOADED, what);
+            case ReadResult.TierWait(String what) -> Failures.of(ErrorCode.OVERLOADED, what);
             case ReadResult.Damaged(long offset, String what) ->
                     Failures.of(
                             ErrorCode.STORAGE_DAMAGED,

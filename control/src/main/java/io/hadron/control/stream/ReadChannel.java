@@ -222,7 +222,7 @@ public final class ReadChannel implements PartitionReader {
                                     next,
                                     Math.max(deleted.firstOffset(), partition.firstOffset()),
                                     partition.log().committedEnd()));
-            case ReadResult.Overloaded _ -> pause();
+            case ReadResult.Overloaded _, ReadResult.TierWait _ -> pause();
             case ReadResult.Damaged damaged ->
                     failed(
                             Failures.of(
