@@ -30,7 +30,11 @@ public enum FailureCause {
     /** An object has changed while a backup chose its point. */
     SCHEMA_CHANGED,
     /** A seek still searches for delayed messages. The same request continues the search. */
-    SEEK_UNFINISHED;
+    SEEK_UNFINISHED,
+    /** The records are in the tier, which is slow or cannot be reached. */
+    TIER_WAIT,
+    /** A file of the tier is missing or corrupt. Reads work again when it is put back. */
+    TIER_DAMAGED;
 
     /** Returns the cause with this name, or {@link #NONE}. */
     public static FailureCause of(String name) {

@@ -60,6 +60,33 @@ public final class Failures {
         };
     }
 
+    /** The failure for a request that cannot wait for the tier any longer. */
+    public static Failure tierWait(Object place, String what) {
+        return builder(
+                        ErrorCode.UNAVAILABLE,
+                        FailureCause.TIER_WAIT,
+                        place + " waits for the tier: " + what)
+                .setAdvice("Retry; if this lasts, see hadron tier status.")
+                .build();
+    }
+
+    /** The failure for a missing or corrupt file of the tier, which {@code what} names. */
+    public static Failure tierDamaged(Object place, long offset, String what) {
+        return builder(
+                        ErrorCode.STORAGE_DAMAGED,
+                        FailureCause.TIER_DAMAGED,
+                        place + " at offset " + offset + ": " + what)
+                .setAdvice(
+                        "Put the file back into the tier; hadron tier verify lists all damaged files.")
+                .build();
+    }
+
+    /** Whether the tier has caused a failure, by a wait or by damage. */
+    public static boolean isOfTier(Failure failure) {
+        FailureCause cause = FailureCause.of(failure.getCause());
+        return cause == FailureCause.TIER_WAIT || cause == FailureCause.TIER_DAMAGED;
+    }
+
     /** The failure for an offset that retention has deleted or that does not exist yet. */
     public static Failure outOfRange(long asked, long firstOffset, long end) {
         return builder(

@@ -69,7 +69,9 @@ final class HttpAdvice {
                         NOTICES_DROPPED,
                         MIRROR_LOSSES,
                         SCHEMA_CHANGED,
-                        SEEK_UNFINISHED ->
+                        SEEK_UNFINISHED,
+                        TIER_WAIT,
+                        TIER_DAMAGED ->
                         advice;
             };
         }
