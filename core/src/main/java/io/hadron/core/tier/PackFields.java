@@ -2,7 +2,6 @@ package io.hadron.core.tier;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,9 @@ final class PackFields {
     }
 
     byte[] written() {
-        return Arrays.copyOf(bytes.array(), bytes.position());
+        byte[] written = new byte[bytes.position()];
+        bytes.get(0, written);
+        return written;
     }
 
     void putNumber(long number) {
