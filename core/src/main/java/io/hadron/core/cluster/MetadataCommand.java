@@ -27,6 +27,7 @@ public sealed interface MetadataCommand
                 HealCommand,
                 MirrorCommand,
                 RaiseStarts,
+                TierCommand,
                 MetadataCommand.RegisterNode,
                 MetadataCommand.NodeStarted,
                 MetadataCommand.NodesLost,

@@ -140,7 +140,7 @@ public sealed interface MetadataOutcome {
     record PurgesConfirmed(int count) implements MetadataOutcome {}
 
     /**
-     * An {@link AccessCommand} has taken effect.
+     * An {@link AccessCommand}, or another command without a result of its own, has taken effect.
      *
      * @param version a version of the metadata that contains the effect
      * @param repeated true if nothing was left to do

@@ -55,6 +55,9 @@ public interface MetadataView {
     /** Null until the first node has registered. */
     @Nullable UUID clusterId();
 
+    /** The value of the tier's identity file. Null until the tier is first used. */
+    @Nullable UUID tierIdentity();
+
     @Nullable NodeInfo node(NodeId id);
 
     Collection<NodeInfo> nodes();

@@ -11,6 +11,7 @@ import static io.hadron.core.fields.ValueType.oneOf;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.Dedupe.IdKind;
+import io.hadron.core.model.LocalRetention;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.MirrorSpec.Linked;
 import io.hadron.core.model.MirrorSpec.Restored;
@@ -70,6 +71,16 @@ public final class StreamFields {
             RETENTION
                     .optional("size", VOLUME, Retention::size)
                     .doc("The bytes that each partition keeps. At least 1MiB.");
+    public static final FieldTable<LocalRetention> LOCAL =
+            RETENTION
+                    .section("local", Retention::local)
+                    .doc("What stays on the nodes' disks. Older records move to the tier.");
+    public static final Field<Duration> LOCAL_TIME =
+            LOCAL.optional("time", AGE, LocalRetention::time)
+                    .doc("Records older than this leave the disks. At least 1s.");
+    public static final Field<DataSize> LOCAL_SIZE =
+            LOCAL.optional("size", VOLUME, LocalRetention::size)
+                    .doc("The bytes that each partition keeps on disk. At least 1MiB.");
     public static final Field<Boolean> COMPACT =
             RETENTION
                     .flag("compact", Retention::compact)
@@ -241,8 +252,23 @@ public final class StreamFields {
         if (compact && within != null && within.compareTo(after) < 0) {
             fields.problem(COMPACT_WITHIN, "must be at least compactAfter");
         }
+        LocalRetention local = local(fields);
         fields.finish();
-        return new Retention(time, size, compact, after, tombstones, within);
+        return new Retention(time, size, compact, after, tombstones, within, local);
+    }
+
+    private static @Nullable LocalRetention local(FieldSource retention) {
+        FieldSource fields = retention.section(LOCAL);
+        Duration time = fields.find(LOCAL_TIME).orElse(null);
+        DataSize size = fields.find(LOCAL_SIZE).orElse(null);
+        fields.finish();
+        if (retention.has(LOCAL)
+                && !retention.isWrong(LOCAL)
+                && !fields.has(LOCAL_TIME)
+                && !fields.has(LOCAL_SIZE)) {
+            retention.problem(LOCAL, "needs time, size, or both", "for example, local: {time: 6h}");
+        }
+        return time == null && size == null ? null : new LocalRetention(time, size);
     }
 
     private static Optional<Duration> delay(

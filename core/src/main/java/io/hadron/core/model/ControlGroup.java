@@ -1,5 +1,6 @@
 package io.hadron.core.model;
 
+import io.hadron.core.tier.TierRow;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param losses the terms before which committed entries may be missing, oldest first
  * @param dormant null unless the partition is dormant; any change of term or learners ends that
  * @param start of a dense partition: the records below this offset were deleted on request
+ * @param tier null until the partition begins to use the tier
  */
 public record ControlGroup(
         ControlGroupId id,
@@ -48,7 +50,8 @@ public record ControlGroup(
         List<NodeId> leaving,
         List<LogLoss> losses,
         @Nullable DormantMark dormant,
-        long start) {
+        long start,
+        @Nullable TierRow tier) {
     /** The largest number of nodes that may hold the data of a group at once. */
     public static final int MAX_HOLDERS = 15;
 
@@ -108,7 +111,8 @@ public record ControlGroup(
                 leaving,
                 List.of(),
                 null,
-                0);
+                0,
+                null);
     }
 
     /** Creates a group in its first term, led by the first replica. */
@@ -242,7 +246,8 @@ public record ControlGroup(
                 left,
                 losses,
                 dormant,
-                start);
+                start,
+                tier);
     }
 
     /** Records that the current term follows a loss, if the feature level can store that. */
@@ -264,19 +269,30 @@ public record ControlGroup(
                         leaving,
                         LogLoss.add(losses, term, timeMs),
                         null,
-                        start);
+                        start,
+                        tier);
     }
 
     /** Sets or removes the mark of a dormant partition, within the same term. */
     public ControlGroup withDormant(@Nullable DormantMark mark) {
-        return inSameTerm(mark, start);
+        return inSameTerm(mark, start, tier);
     }
 
     public ControlGroup withStart(long offset) {
-        return inSameTerm(dormant, offset);
+        return inSameTerm(dormant, offset, tier);
     }
 
-    private ControlGroup inSameTerm(@Nullable DormantMark mark, long newStart) {
+    public ControlGroup withTier(@Nullable TierRow row) {
+        return inSameTerm(dormant, start, row);
+    }
+
+    /** Whether the tier holds records of this partition that are not deleted. */
+    public boolean hasPacks() {
+        return tier != null && tier.hasPacks();
+    }
+
+    private ControlGroup inSameTerm(
+            @Nullable DormantMark mark, long newStart, @Nullable TierRow row) {
         return new ControlGroup(
                 id,
                 kind,
@@ -292,7 +308,8 @@ public record ControlGroup(
                 leaving,
                 losses,
                 mark,
-                newStart);
+                newStart,
+                row);
     }
 
     public boolean isDormant() {
@@ -365,7 +382,8 @@ public record ControlGroup(
                 List.copyOf(left),
                 losses,
                 null,
-                start);
+                start,
+                tier);
     }
 
     private static List<NodeId> distinct(List<NodeId> nodes) {

@@ -53,6 +53,8 @@ import java.util.List;
  *     dormant partitions in the metadata</td></tr>
  * <tr><td>17</td><td>streams with dense offsets or with the broker's timestamps, links from Kafka,
  *     SCRAM verifiers of tokens</td></tr>
+ * <tr><td>18</td><td>tiered storage: local retention, the rows of partitions, the tier's identity,
+ *     tombstones that wait for the tier</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -60,7 +62,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 17;
+    public static final int NEWEST = 18;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -112,6 +114,9 @@ public final class FeatureLevel {
     /** The first level with dense offsets, the broker's timestamps, links from Kafka, and SCRAM. */
     public static final int FROM_KAFKA = 17;
 
+    /** The first level with tiered storage. */
+    public static final int TIERING = 18;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -132,7 +137,8 @@ public final class FeatureLevel {
                     "idempotency keys never repeat, backups and links carry open instances, and the cluster can heal itself",
                     "namespaces can have disk quotas, issuers and roles have more settings, and sources know files by their contents",
                     "writes go through one journal, waiting instances rest on disk, and idle partitions do not slow a restart",
-                    "new topics have offsets from 0 without gaps, links can copy from Kafka, and Kafka clients can sign in with SCRAM");
+                    "new topics have offsets from 0 without gaps, links can copy from Kafka, and Kafka clients can sign in with SCRAM",
+                    "streams can move their old records to S3 or a shared directory");
 
     private FeatureLevel() {}
 

@@ -29,6 +29,9 @@ public record NodeProfile(
     /** Property: the maximum heap of the node's process, in bytes. Older nodes do not report it. */
     public static final String HEAP = "heapBytes";
 
+    /** Property: {@code true} if the node has the setting {@code tier.url}. */
+    public static final String TIER = "tierConfigured";
+
     /** Longest address, in characters. */
     public static final int MAX_ADDRESS = 300;
 
@@ -48,6 +51,10 @@ public record NodeProfile(
     public NodeProfile withProperties(Map<String, String> marks) {
         return new NodeProfile(
                 address, peerAddress, controllerAddress, new TreeMap<>(marks), versions);
+    }
+
+    public boolean hasTier() {
+        return "true".equals(properties.get(TIER));
     }
 
     /** Returns the zone, or an empty string if the node has none. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     need {@link #MIN_TIME} for this time and the next; only the simulation goes below
  * @param tombstoneTime how long a tombstone stays after all replicas have applied it
  * @param compactWithin how long a record waits for a pass at most; null for {@code tombstoneTime}
+ * @param local null unless old records move to the tier. The other limits cover the whole log
  */
 public record Retention(
         @Nullable Duration time,
@@ -22,7 +23,8 @@ public record Retention(
         boolean compact,
         Duration compactAfter,
         Duration tombstoneTime,
-        @Nullable Duration compactWithin) {
+        @Nullable Duration compactWithin,
+        @Nullable LocalRetention local) {
     public static final Duration DEFAULT_COMPACT_AFTER = Duration.ofMinutes(10);
     public static final Duration DEFAULT_TOMBSTONE_TIME = Duration.ofDays(1);
 
@@ -53,6 +55,17 @@ public record Retention(
                 compact && compactWithin != null ? checked("compactWithin", compactWithin) : null;
     }
 
+    /** Limits without a tier. */
+    public Retention(
+            @Nullable Duration time,
+            @Nullable DataSize size,
+            boolean compact,
+            Duration compactAfter,
+            Duration tombstoneTime,
+            @Nullable Duration compactWithin) {
+        this(time, size, compact, compactAfter, tombstoneTime, compactWithin, null);
+    }
+
     /** Limits without key compaction. */
     public Retention(@Nullable Duration time, @Nullable DataSize size) {
         this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME, null);
@@ -60,11 +73,21 @@ public record Retention(
 
     /** Returns these limits with key compaction. */
     public Retention compacted(Duration after, Duration tombstones) {
-        return new Retention(time, size, true, after, tombstones, compactWithin);
+        return new Retention(time, size, true, after, tombstones, compactWithin, local);
     }
 
     public Retention withCompactWithin(Duration within) {
-        return new Retention(time, size, compact, compactAfter, tombstoneTime, within);
+        return new Retention(time, size, compact, compactAfter, tombstoneTime, within, local);
+    }
+
+    public Retention withLocal(@Nullable LocalRetention limits) {
+        return new Retention(
+                time, size, compact, compactAfter, tombstoneTime, compactWithin, limits);
+    }
+
+    /** Whether old records move to the tier. Packs may remain after this has become false. */
+    public boolean isTiered() {
+        return local != null;
     }
 
     /** A record that has waited this long starts a pass, however few bytes are uncleaned. */
@@ -75,6 +98,20 @@ public record Retention(
     /** Whether the time or size of {@code next} may delete records that are kept now. */
     public boolean losesDataWhenChangedTo(Retention next) {
         return isShorter(time, next.time) || isShorter(size, next.size);
+    }
+
+    /** This text is part of stored fingerprints, so {@code local} appears only if it is set. */
+    @Override
+    public String toString() {
+        return "Retention[time=%s, size=%s, compact=%s, compactAfter=%s, tombstoneTime=%s, compactWithin=%s%s]"
+                .formatted(
+                        time,
+                        size,
+                        compact,
+                        compactAfter,
+                        tombstoneTime,
+                        compactWithin,
+                        local == null ? "" : ", local=" + local);
     }
 
     private static <T extends Comparable<T>> boolean isShorter(@Nullable T now, @Nullable T next) {

@@ -7,20 +7,46 @@ import java.util.TreeSet;
 /**
  * A deleted object whose data may still be on disk. Nodes delete data only because of a tombstone,
  * never because an object is missing from the metadata. The tombstone is removed when all purges
- * are confirmed.
+ * are confirmed, and the stream's folder in the tier is empty.
  *
  * @param stream the stream itself, or the stream of a deleted consumer group
  * @param deletedMs time of the delete command, in milliseconds since 1970
  * @param pending the data that is still to be deleted
+ * @param tierPasses how often the stream's folder in the tier must still be emptied
+ * @param tierEmptiedMs when that folder was last emptied; 0 = never
  */
 public record Tombstone(
-        ObjectId id, ObjectRef ref, ObjectId stream, long deletedMs, SortedSet<Purge> pending) {
+        ObjectId id,
+        ObjectRef ref,
+        ObjectId stream,
+        long deletedMs,
+        SortedSet<Purge> pending,
+        int tierPasses,
+        long tierEmptiedMs) {
+    /** The second pass finds the uploads that were under way during the first. */
+    public static final int TIER_PASSES = 2;
+
     public Tombstone {
         pending = Collections.unmodifiableSortedSet(new TreeSet<>(pending));
     }
 
+    /** Creates the tombstone of an object that has no files in the tier. */
+    public Tombstone(
+            ObjectId id, ObjectRef ref, ObjectId stream, long deletedMs, SortedSet<Purge> pending) {
+        this(id, ref, stream, deletedMs, pending, 0, 0);
+    }
+
     public Tombstone withPending(SortedSet<Purge> left) {
-        return new Tombstone(id, ref, stream, deletedMs, left);
+        return new Tombstone(id, ref, stream, deletedMs, left, tierPasses, tierEmptiedMs);
+    }
+
+    public Tombstone afterTierPass(long timeMs) {
+        return new Tombstone(id, ref, stream, deletedMs, pending, tierPasses - 1, timeMs);
+    }
+
+    /** Whether all data is deleted. */
+    public boolean isDone() {
+        return pending.isEmpty() && tierPasses == 0;
     }
 
     /** The data of one object in one control group on one node. */

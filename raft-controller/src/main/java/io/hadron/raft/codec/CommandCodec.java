@@ -26,6 +26,7 @@ import io.hadron.core.cluster.MetadataCommand.SetNodeProperties;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.RaiseStarts;
+import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.Managed;
@@ -88,6 +89,7 @@ public final class CommandCodec {
             case DormancyCommand.MarkDormant mark -> out.setMarkDormant(DormancyCodec.encode(mark));
             case DormancyCommand.Wake wake -> out.setWake(DormancyCodec.encode(wake));
             case HealCommand heal -> out.setHeal(HealingCodec.encode(heal));
+            case TierCommand tier -> out.setTier(TierCodec.encode(tier));
             case RaiseStarts starts -> out.setRaiseStarts(StartCodec.encode(starts));
             case MetadataCommand.PauseSchedule pause ->
                     out.setPauseSchedule(ScheduleCodec.encode(pause));
@@ -155,6 +157,7 @@ public final class CommandCodec {
             case MIRROR_REPORT -> MirrorCodec.decode(command.getMirrorReport());
             case MARK_DORMANT -> DormancyCodec.decode(command.getMarkDormant());
             case RAISE_STARTS -> StartCodec.decode(command.getRaiseStarts());
+            case TIER -> TierCodec.decode(command.getTier());
             case WAKE -> DormancyCodec.decode(command.getWake());
             case HEAL -> HealingCodec.decode(command.getHeal());
             case PAUSE_SCHEDULE -> ScheduleCodec.decode(command.getPauseSchedule());

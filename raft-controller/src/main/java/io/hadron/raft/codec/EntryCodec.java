@@ -60,6 +60,8 @@ public final class EntryCodec {
                     out.setRequest(encode(request));
             case StateEntry.HealingEntry(var healing) ->
                     out.setHealing(HealingCodec.encode(healing));
+            case StateEntry.TierIdentityEntry(UUID identity) ->
+                    out.setTierIdentity(ValueCodec.encode(identity));
             case StateEntry.KafkaGroupEntry(var config) ->
                     out.setKafkaGroup(ValueCodec.encode(config));
             case StateEntry.BranchEntry(var branch) -> out.setBranch(ValueCodec.encode(branch));
@@ -89,6 +91,8 @@ public final class EntryCodec {
             case TOMBSTONE -> new StateEntry.TombstoneEntry(decode(entry.getTombstone()));
             case REQUEST -> new StateEntry.RequestEntry(decode(entry.getRequest()));
             case HEALING -> new StateEntry.HealingEntry(HealingCodec.decode(entry.getHealing()));
+            case TIER_IDENTITY ->
+                    new StateEntry.TierIdentityEntry(ValueCodec.decode(entry.getTierIdentity()));
             case KAFKA_GROUP ->
                     new StateEntry.KafkaGroupEntry(ValueCodec.decode(entry.getKafkaGroup()));
             case BRANCH -> new StateEntry.BranchEntry(ValueCodec.decode(entry.getBranch()));
@@ -172,6 +176,9 @@ public final class EntryCodec {
 
     private static CrcControlGroup encode(ControlGroup group) {
         CrcControlGroup.Builder out = CrcControlGroup.newBuilder();
+        if (group.tier() != null) {
+            out.setTier(TierCodec.encode(group.tier()));
+        }
         if (group.dormant() != null) {
             out.setDormant(DormancyCodec.encode(group.dormant()));
         }
@@ -230,7 +237,8 @@ public final class EntryCodec {
                                 new LogLoss(loss.getNumber(), loss.getTerm(), loss.getTimeMs()))
                         .toList(),
                 group.hasDormant() ? DormancyCodec.decode(group.getDormant()) : null,
-                group.getStart());
+                group.getStart(),
+                group.hasTier() ? TierCodec.decode(group.getTier()) : null);
     }
 
     private static CrcTombstone encode(Tombstone tombstone) {
@@ -239,6 +247,8 @@ public final class EntryCodec {
                 .setRef(ValueCodec.encode(tombstone.ref()))
                 .setStream(tombstone.stream().value())
                 .setDeletedMs(tombstone.deletedMs())
+                .setTierPasses(tombstone.tierPasses())
+                .setTierEmptiedMs(tombstone.tierEmptiedMs())
                 .addAllPending(tombstone.pending().stream().map(ValueCodec::encode).toList())
                 .build();
     }
@@ -251,7 +261,9 @@ public final class EntryCodec {
                 ValueCodec.decode(tombstone.getRef()),
                 new ObjectId(tombstone.getStream()),
                 tombstone.getDeletedMs(),
-                pending);
+                pending,
+                tombstone.getTierPasses(),
+                tombstone.getTierEmptiedMs());
     }
 
     private static CrcRequest encode(CompletedRequest request) {

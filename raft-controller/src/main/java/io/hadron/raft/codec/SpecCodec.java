@@ -7,6 +7,7 @@ import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
+import io.hadron.core.model.LocalRetention;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.OffsetKind;
@@ -69,6 +70,10 @@ final class SpecCodec {
         if (within != null) {
             out.setCompaction(out.getCompaction().toBuilder().setWithinMs(within.toMillis()));
         }
+        LocalRetention local = spec.retention().local();
+        if (local != null) {
+            TierCodec.encode(local, out);
+        }
         MirrorSpec origin = spec.mirror();
         if (origin != null) {
             out.setMirror(MirrorCodec.encode(origin));
@@ -125,7 +130,7 @@ final class SpecCodec {
                 type,
                 spec.hasPartitions() ? spec.getPartitions() : 1,
                 spec.hasReplicas() ? spec.getReplicas() : 1,
-                retention,
+                retention.withLocal(TierCodec.local(spec)),
                 new DataSize(spec.getMaxRecordBytes()),
                 spec.hasDedupe() ? dedupe(spec.getDedupe()) : null,
                 spec.hasMirror() ? MirrorCodec.decode(spec.getMirror()) : null,

@@ -110,7 +110,8 @@ final class AppliedState {
                     StoreChanges.of(transition),
                     transition.state(),
                     TermIndex.valueOf(entry),
-                    StoreChanges.guardsRecords(transition));
+                    StoreChanges.guardsRecords(transition)
+                            || StoreChanges.guardsTier(command, transition));
             if (transition.events().stream()
                     .anyMatch(MetadataEvent.NodeChanged.class::isInstance)) {
                 events.nodesChanged(transition.state());

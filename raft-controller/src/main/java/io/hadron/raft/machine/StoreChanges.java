@@ -1,6 +1,8 @@
 package io.hadron.raft.machine;
 
+import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.state.Transition;
 import io.hadron.core.model.Kind;
 import io.hadron.raft.codec.EntryCodec;
@@ -56,5 +58,10 @@ final class StoreChanges {
                 || (transition.outcome() instanceof MetadataOutcome.ChangeSetApplied applied
                         && applied.changes().stream()
                                 .anyMatch(change -> change.ref().kind() != Kind.NAMESPACE));
+    }
+
+    /** True if logs may be trimmed or packs deleted because of this change, so it is synced too. */
+    static boolean guardsTier(MetadataCommand command, Transition transition) {
+        return command instanceof TierCommand && !transition.changes().isEmpty();
     }
 }

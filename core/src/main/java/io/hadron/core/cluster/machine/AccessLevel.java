@@ -7,6 +7,7 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.planner.KafkaLevel;
@@ -24,6 +25,7 @@ import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.core.model.WorkerLevel;
 import java.util.Optional;
@@ -50,6 +52,7 @@ public final class AccessLevel {
                 || isEarlyQuotaOrKeySet(view, command)
                 || isEarlyWorkSetting(view, command)
                 || isEarlyKafkaField(view, command)
+                || isEarlyTier(view, command)
                 || (command instanceof MetadataCommand.ApplyChangeSet named
                         && !LongNames.problems(view, named.changes()).isEmpty())) {
             return true;
@@ -75,6 +78,9 @@ public final class AccessLevel {
     }
 
     private static String need(MetadataView view, MetadataCommand command) {
+        if (isEarlyTier(view, command)) {
+            return "tiered storage needs feature level " + FeatureLevel.TIERING;
+        }
         if (command instanceof DormancyCommand) {
             return "dormant partitions need feature level " + FeatureLevel.JOURNAL;
         }
@@ -157,6 +163,16 @@ public final class AccessLevel {
                 && command instanceof MetadataCommand.ApplyChangeSet apply
                 && apply.changes().objects().stream()
                         .anyMatch(object -> KafkaLevel.field(object).isPresent());
+    }
+
+    private static boolean isEarlyTier(MetadataView view, MetadataCommand command) {
+        return view.featureLevel() < FeatureLevel.TIERING
+                && (command instanceof TierCommand
+                        || (command instanceof MetadataCommand.ApplyChangeSet apply
+                                && apply.changes().objects().stream()
+                                        .anyMatch(object ->
+                                                object.spec() instanceof StreamSpec stream
+                                                        && stream.retention().isTiered())));
     }
 
     private static boolean isEarlyHealing(MetadataView view, MetadataCommand command) {

@@ -21,14 +21,13 @@ import io.hadron.core.cluster.MetadataCommand.SetLearners;
 import io.hadron.core.cluster.MetadataCommand.SetNodeMode;
 import io.hadron.core.cluster.MetadataCommand.SetNodeProperties;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
-import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.RaiseStarts;
+import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.state.Counters;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
-import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.cluster.state.Transition;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ControlGroup;
@@ -81,6 +80,9 @@ public final class MetadataMachine {
                     case MetadataCommand.PauseSchedule pause ->
                             PauseApplier.apply(state, editor, pause);
                     case RaiseStarts starts -> StartApplier.apply(editor, starts);
+                    case TierCommand early when AccessLevel.isTooNew(state, early) ->
+                            AccessLevel.refusal(state, early);
+                    case TierCommand tier -> new TierApplier(state, editor).apply(tier);
                     case RaiseLevel raise -> new LevelApplier(state, editor).apply(raise);
                     case AllocateProducerIds request -> apply(editor, request);
                     case ConfirmPurges confirmed -> apply(editor, confirmed);
@@ -158,12 +160,7 @@ public final class MetadataMachine {
 
     private static void keepPending(MetadataEditor editor, ObjectId object, SortedSet<Purge> left) {
         Tombstone tombstone = Objects.requireNonNull(editor.tombstone(object));
-        if (left.isEmpty()) {
-            editor.remove(new StateEntry.TombstoneEntry(tombstone));
-            editor.emit(new MetadataEvent.Purged(object));
-        } else {
-            editor.put(tombstone.withPending(left));
-        }
+        editor.update(tombstone.withPending(left));
     }
 
     private static void check(MetadataState before, Transition transition) {

@@ -12,11 +12,13 @@ import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.machine.ReturningNode.Loss;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Healing;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeMode;
+import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeState;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -42,11 +44,9 @@ final class NodeApplier {
         if (foreign != null) {
             return rejected(foreign);
         }
-        Problem old =
-                LevelApplier.refusal(
-                        state, "the node that registers", request.profile().versions());
-        if (old != null) {
-            return rejected(old);
+        Problem unfit = unfit("the node that registers", request.profile());
+        if (unfit != null) {
+            return rejected(unfit);
         }
         for (NodeInfo node : state.nodes()) {
             if (node.storeId().equals(request.storeId())) {
@@ -160,6 +160,14 @@ final class NodeApplier {
         if (node == null) {
             return rejected(unknown(command.node()));
         }
+        if (state.featureLevel() >= FeatureLevel.TIERING
+                && command.properties().containsKey(NodeProfile.TIER)) {
+            return rejected(
+                    Problem.of(
+                            ProblemCode.INVALID_VALUE,
+                            "a node reports the property " + NodeProfile.TIER + " itself",
+                            "change tier.url in its configuration, and restart it"));
+        }
         if (node.properties().size() + command.properties().size() > Labels.MAX_COUNT) {
             return rejected(
                     Problem.of(
@@ -206,9 +214,9 @@ final class NodeApplier {
         if (foreign != null) {
             return foreign;
         }
-        Problem old = LevelApplier.refusal(state, node, started.profile().versions());
-        if (old != null) {
-            return old;
+        Problem unfit = unfit(node, started.profile());
+        if (unfit != null) {
+            return unfit;
         }
         if (known == null) {
             return refusalOfNew(started.node());
@@ -241,6 +249,11 @@ final class NodeApplier {
                                 + ", and this one has session "
                                 + started.session(),
                         "stop this process");
+    }
+
+    private @Nullable Problem unfit(String who, NodeProfile profile) {
+        Problem tooOld = LevelApplier.refusal(state, who, profile.versions());
+        return tooOld != null ? tooOld : TierApplier.refusal(state, who, profile);
     }
 
     private @Nullable Problem refusalOfNew(NodeId node) {

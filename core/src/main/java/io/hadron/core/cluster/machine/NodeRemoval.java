@@ -121,12 +121,7 @@ final class NodeRemoval {
             if (!left.removeIf(purge -> purge.node().equals(node))) {
                 continue;
             }
-            if (left.isEmpty()) {
-                editor.remove(new StateEntry.TombstoneEntry(tombstone));
-                editor.emit(new MetadataEvent.Purged(tombstone.id()));
-            } else {
-                editor.put(tombstone.withPending(left));
-            }
+            editor.update(tombstone.withPending(left));
         }
     }
 

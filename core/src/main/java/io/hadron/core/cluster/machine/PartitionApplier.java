@@ -75,18 +75,20 @@ final class PartitionApplier {
     }
 
     void remove(StreamInfo stream) {
+        boolean tiered = stream.spec().retention().isTiered();
         boolean consumed = isConsumed(stream);
         SortedSet<Purge> purges = new TreeSet<>();
         for (ControlGroupKind kind : ControlGroupKind.values()) {
             for (ControlGroup group : editor.state().controlGroupsOf(kind, stream.id())) {
                 editor.remove(new StateEntry.ControlGroupEntry(group));
                 addPurges(purges, stream.id(), group);
+                tiered |= group.tier() != null;
             }
         }
         if (consumed) {
             forgetConsumers(stream.id());
         }
-        Tombstone tombstone = bury(stream, stream.id(), purges);
+        Tombstone tombstone = bury(stream, stream.id(), purges, tiered ? Tombstone.TIER_PASSES : 0);
         editor.emit(new MetadataEvent.StreamDeleted(stream, tombstone));
     }
 
@@ -95,7 +97,7 @@ final class PartitionApplier {
         editor.state()
                 .controlGroupsOf(ControlGroupKind.SCC, group.streamId())
                 .forEach(controller -> addPurges(purges, group.id(), controller));
-        Tombstone tombstone = bury(group, group.streamId(), purges);
+        Tombstone tombstone = bury(group, group.streamId(), purges, 0);
         editor.emit(new MetadataEvent.GroupDeleted(group, tombstone));
     }
 
@@ -123,10 +125,12 @@ final class PartitionApplier {
         return editor.controlGroup(ControlGroupKind.SCC, stream.id(), 0) != null;
     }
 
-    private Tombstone bury(SchemaObject object, ObjectId stream, SortedSet<Purge> purges) {
+    private Tombstone bury(
+            SchemaObject object, ObjectId stream, SortedSet<Purge> purges, int tierPasses) {
         ObjectRef ref = object.ref();
-        Tombstone tombstone = new Tombstone(object.id(), ref, stream, timeMs, purges);
-        if (!purges.isEmpty()) {
+        Tombstone tombstone =
+                new Tombstone(object.id(), ref, stream, timeMs, purges, tierPasses, 0);
+        if (!tombstone.isDone()) {
             editor.put(tombstone);
         }
         return tombstone;

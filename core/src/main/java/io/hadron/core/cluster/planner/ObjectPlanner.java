@@ -238,11 +238,15 @@ final class ObjectPlanner {
         if (spec.retention().compact()) {
             requireLevel(wish, "spec.retention.compact", "key compaction", FeatureLevel.COMPACTION);
         }
+        if (spec.retention().isTiered()) {
+            requireLevel(wish, TierRules.LOCAL, "retention.local", FeatureLevel.TIERING);
+        }
         StreamSpec before = now == null ? null : now.spec();
         spec =
                 CompactionRules.remembered(
                         before, OffsetRules.settled(wish, before, spec, problems));
         problems.addAll(CompactionRules.problems(wish, before, spec, state.featureLevel()));
+        new TierRules(state, wish, problems).check(now, spec.retention());
         checkNodes(wish, before, spec, nodes);
         if (now != null) {
             checkStreamChange(wish, now.spec(), spec);

@@ -227,6 +227,16 @@ public final class MetadataEditor {
         put(new StateEntry.TombstoneEntry(tombstone));
     }
 
+    /** Stores the progress of a deletion, and removes the tombstone when nothing is left. */
+    public void update(Tombstone tombstone) {
+        if (tombstone.isDone()) {
+            remove(new StateEntry.TombstoneEntry(tombstone));
+            emit(new MetadataEvent.Purged(tombstone.id()));
+        } else {
+            put(tombstone);
+        }
+    }
+
     public void put(StateEntry entry) {
         tables.put(entry);
         changes.put(entry.key(), Optional.of(entry));

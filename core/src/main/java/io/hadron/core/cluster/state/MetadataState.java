@@ -121,6 +121,9 @@ public final class MetadataState implements MetadataView {
         tables.branches.values().forEach(branch -> all.add(new StateEntry.BranchEntry(branch)));
         tables.audit.values().forEach(done -> all.add(new StateEntry.AuditEntry(done)));
         tables.access.addEntriesTo(all);
+        if (tables.tierIdentity != null) {
+            all.add(new StateEntry.TierIdentityEntry(tables.tierIdentity));
+        }
         if (!tables.healing.equals(Healing.NONE)) {
             all.add(new StateEntry.HealingEntry(tables.healing));
         }
@@ -136,6 +139,11 @@ public final class MetadataState implements MetadataView {
     @Override
     public Healing healing() {
         return tables.healing;
+    }
+
+    @Override
+    public @Nullable UUID tierIdentity() {
+        return tables.tierIdentity;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.hadron.core.model.Managed;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.Tombstone;
+import java.util.UUID;
 
 /** One stored entry of the state. All entries together are the state. */
 public sealed interface StateEntry
@@ -16,6 +17,7 @@ public sealed interface StateEntry
                 StateEntry.CountersEntry,
                 StateEntry.LevelEntry,
                 StateEntry.HealingEntry,
+                StateEntry.TierIdentityEntry,
                 StateEntry.NodeEntry,
                 StateEntry.ObjectEntry,
                 StateEntry.ControlGroupEntry,
@@ -49,6 +51,13 @@ public sealed interface StateEntry
         @Override
         public StateKey key() {
             return new StateKey(StateKey.Table.HEALING, "");
+        }
+    }
+
+    record TierIdentityEntry(UUID identity) implements StateEntry {
+        @Override
+        public StateKey key() {
+            return new StateKey(StateKey.Table.TIER_IDENTITY, "");
         }
     }
 

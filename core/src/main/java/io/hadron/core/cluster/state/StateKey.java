@@ -28,7 +28,8 @@ public record StateKey(Table table, String key) implements Comparable<StateKey> 
         SECURITY_LATCH(15),
         ACCESS_VERSION(16),
         KAFKA_GROUPS(17),
-        HEALING(18);
+        HEALING(18),
+        TIER_IDENTITY(19);
 
         private final int number;
 

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class Tables {
     Counters counters = new Counters(null, 0, 1, 1, 1);
     int level = FeatureLevel.FIRST;
     Healing healing = Healing.NONE;
+    @Nullable UUID tierIdentity;
     SortedTree<NodeId, NodeInfo> nodes = SortedTree.empty();
     SortedTree<NamespaceName, NamespaceInfo> namespaces = SortedTree.empty();
     SortedTree<ObjectId, StreamInfo> streams = SortedTree.empty();
@@ -72,6 +74,7 @@ final class Tables {
         counters = from.counters;
         level = from.level;
         healing = from.healing;
+        tierIdentity = from.tierIdentity;
         nodes = from.nodes;
         namespaces = from.namespaces;
         streams = from.streams;
@@ -100,6 +103,7 @@ final class Tables {
             case StateEntry.CountersEntry(Counters value) -> counters = value;
             case StateEntry.LevelEntry(int value) -> level = value;
             case StateEntry.HealingEntry(Healing value) -> healing = value;
+            case StateEntry.TierIdentityEntry(UUID value) -> tierIdentity = value;
             case StateEntry.NodeEntry(NodeInfo node) -> nodes = nodes.upsert(node.id(), node);
             case StateEntry.ObjectEntry(SchemaObject object) -> put(object);
             case StateEntry.ControlGroupEntry(ControlGroup group) -> controlGroups.put(group);
@@ -125,6 +129,7 @@ final class Tables {
         switch (entry) {
             case AccessEntry value -> access.remove(value);
             case StateEntry.HealingEntry _ -> healing = Healing.NONE;
+            case StateEntry.TierIdentityEntry _ -> tierIdentity = null;
             case StateEntry.CountersEntry counter ->
                     throw new IllegalArgumentException("counters cannot be removed: " + counter);
             case StateEntry.LevelEntry entered ->

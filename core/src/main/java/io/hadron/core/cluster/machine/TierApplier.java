@@ -1,0 +1,131 @@
+package io.hadron.core.cluster.machine;
+
+import io.hadron.core.cluster.AdvanceTier;
+import io.hadron.core.cluster.MetadataCommand.GroupTerm;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.TierCommand;
+import io.hadron.core.cluster.TierUse;
+import io.hadron.core.cluster.state.MetadataEditor;
+import io.hadron.core.cluster.state.StateEntry;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeProfile;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.Retention;
+import io.hadron.core.model.Tombstone;
+import io.hadron.core.tier.TierRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the commands of tiered storage. A new row causes no event, since only its sender acts on
+ * it.
+ */
+final class TierApplier {
+    private final MetadataView state;
+    private final MetadataEditor editor;
+
+    TierApplier(MetadataView state, MetadataEditor editor) {
+        this.state = state;
+        this.editor = editor;
+    }
+
+    /**
+     * Refuses a node without a tier while a stream needs one, since any node may become its leader.
+     */
+    static @Nullable Problem refusal(MetadataView state, String who, NodeProfile profile) {
+        if (profile.hasTier()) {
+            return null;
+        }
+        return TierUse.anyUser(state)
+                .map(stream ->
+                        Problem.of(
+                                ProblemCode.INVALID_VALUE,
+                                who
+                                        + " has no tier.url, but "
+                                        + stream.ref()
+                                        + " keeps records in the tier",
+                                "set tier.url to this cluster's tier, and start the node again"))
+                .orElse(null);
+    }
+
+    MetadataOutcome apply(TierCommand command) {
+        return switch (command) {
+            case AdvanceTier advance -> advance(advance);
+            case TierCommand.SetIdentity(UUID identity) -> identify(identity);
+            case TierCommand.FolderEmptied emptied -> emptied(emptied);
+        };
+    }
+
+    private MetadataOutcome advance(AdvanceTier command) {
+        List<ControlGroupId> accepted = new ArrayList<>();
+        List<GroupTerm> refused = new ArrayList<>();
+        for (AdvanceTier.Step step : command.steps()) {
+            ControlGroup group = editor.controlGroup(step.group());
+            if (group != null && advance(group, step)) {
+                accepted.add(group.id());
+            } else {
+                refused.add(new GroupTerm(step.group(), group == null ? 0 : group.term()));
+            }
+        }
+        return new MetadataOutcome.EstablishedReported(accepted, refused);
+    }
+
+    private boolean advance(ControlGroup group, AdvanceTier.Step step) {
+        if (group.kind() != ControlGroupKind.SPC || group.term() != step.term()) {
+            return false;
+        }
+        TierRow row = group.tier();
+        TierRow next = step.next();
+        if (next.equals(row)) {
+            return true;
+        }
+        if (!Objects.equals(row, step.previous())
+                || (row != null && !next.mayFollow(row))
+                || (next.hasPacks() && !group.hasPacks() && !takesPacks(group.stream()))) {
+            return false;
+        }
+        editor.put(group.withTier(next));
+        return true;
+    }
+
+    /**
+     * An upload may end after {@code local} was removed, and after changes that rely on an empty
+     * tier.
+     */
+    private boolean takesPacks(ObjectId stream) {
+        Retention kept = Objects.requireNonNull(state.stream(stream)).spec().retention();
+        return kept.isTiered() || (!kept.compact() && TierUse.nodesWithout(state).isEmpty());
+    }
+
+    private MetadataOutcome identify(UUID identity) {
+        UUID known = state.tierIdentity();
+        if (known == null) {
+            editor.put(new StateEntry.TierIdentityEntry(identity));
+        } else if (!known.equals(identity)) {
+            return AccessEdits.rejected(
+                    ProblemCode.ALREADY_EXISTS,
+                    "this cluster's tier has the identity " + known + ", not " + identity,
+                    "give all nodes the same tier.url");
+        }
+        return new MetadataOutcome.AccessChanged(editor.version(), known != null);
+    }
+
+    private MetadataOutcome emptied(TierCommand.FolderEmptied command) {
+        Tombstone tombstone = editor.tombstone(command.stream());
+        if (tombstone == null
+                || tombstone.tierPasses() == 0
+                || tombstone.tierPasses() != command.passes()) {
+            return new MetadataOutcome.PurgesConfirmed(0);
+        }
+        editor.update(tombstone.afterTierPass(command.timeMs()));
+        return new MetadataOutcome.PurgesConfirmed(1);
+    }
+}
