@@ -81,7 +81,7 @@ public final class DirectoryStore implements BackupStore {
                 || Set.of(StoreNames.LOCK, "lost+found", ".snapshot", ".zfs").contains(name);
     }
 
-    private static @Nullable BasicFileAttributes attributes(Path file) throws IOException {
+    static @Nullable BasicFileAttributes attributes(Path file) throws IOException {
         try {
             return Files.readAttributes(file, BasicFileAttributes.class);
         } catch (NoSuchFileException _) {

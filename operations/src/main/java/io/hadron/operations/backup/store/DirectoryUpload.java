@@ -36,6 +36,15 @@ final class DirectoryUpload implements BackupStore.Upload {
         }
     }
 
+    /** Makes the bytes so far durable. */
+    void sync() throws IOException {
+        try {
+            channel.force(true);
+        } catch (IOException e) {
+            throw FileErrors.cannot("write", target, e);
+        }
+    }
+
     @Override
     public void commit() throws IOException {
         Path folder = Objects.requireNonNull(target.getParent());
@@ -52,7 +61,8 @@ final class DirectoryUpload implements BackupStore.Upload {
         }
     }
 
-    private void name() throws IOException {
+    /** Gives the file its name, in a folder that exists. */
+    void name() throws IOException {
         try {
             Files.createLink(target, temporary);
         } catch (FileSystemException | UnsupportedOperationException _) {

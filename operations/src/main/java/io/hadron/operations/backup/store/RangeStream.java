@@ -25,6 +25,21 @@ class RangeStream extends InputStream {
         this.left = length;
     }
 
+    /** Passes up to {@code length} bytes to a sink, and returns their number. */
+    static int copy(InputStream from, int length, SharedStore.Sink to) throws IOException {
+        byte[] part = new byte[Math.min(length, 64 << 10)];
+        int done = 0;
+        while (done < length) {
+            int count = from.read(part, 0, Math.min(part.length, length - done));
+            if (count < 0) {
+                break;
+            }
+            to.write(done, part, count);
+            done += count;
+        }
+        return done;
+    }
+
     @Override
     public int read() throws IOException {
         byte[] one = new byte[1];

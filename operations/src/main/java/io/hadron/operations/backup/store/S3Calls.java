@@ -114,7 +114,11 @@ final class S3Calls implements AutoCloseable {
     <T> T call(String action, Function<S3Client, T> call) throws IOException {
         boolean renewed = false;
         for (int attempt = 1; ; attempt++) {
-            boolean last = attempt >= (worked ? ATTEMPTS_AFTER_SUCCESS : ATTEMPTS);
+            boolean last =
+                    attempt
+                            >= Math.min(
+                                    times.mostAttempts(),
+                                    worked ? ATTEMPTS_AFTER_SUCCESS : ATTEMPTS);
             try {
                 T answer = once(action, call);
                 worked = true;

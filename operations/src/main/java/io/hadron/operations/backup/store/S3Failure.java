@@ -76,6 +76,11 @@ final class S3Failure extends IOException {
         return status == 404 && !code.equals("NoSuchBucket");
     }
 
+    /** Returns whether S3 itself has called the object absent. A proxy answers 404 too. */
+    boolean isNoSuchKey() {
+        return status == 404 && code.equals("NoSuchKey");
+    }
+
     /** The answer to HEAD has no body, and so no code. */
     boolean mayNeedNewKeys() {
         return OLD_KEYS.contains(code) || (code.isEmpty() && (status == 400 || status == 403));

@@ -49,36 +49,45 @@ final class S3Store implements BackupStore {
 
     @Override
     public List<Entry> list() throws IOException {
+        return list("", "", Integer.MAX_VALUE);
+    }
+
+    /** Lists a page, as {@link SharedStore#list} does. */
+    List<Entry> list(String folder, String after, int limit) throws IOException {
         List<Entry> entries = new ArrayList<>();
         String token = "";
         while (true) {
             ListObjectsV2Request request =
                     ListObjectsV2Request.builder()
                             .bucket(place.bucket())
-                            .prefix(place.prefix())
+                            .prefix(place.prefix() + folder)
+                            .startAfter(after.compareTo(folder) > 0 ? place.prefix() + after : null)
+                            .maxKeys(limit < MAX_FILES ? limit - entries.size() : null)
                             .continuationToken(token.isEmpty() ? null : token)
                             .build();
             ListObjectsV2Response page =
                     calls.call("list " + location(), s3 -> s3.listObjectsV2(request));
             boolean more = Objects.requireNonNullElse(page.isTruncated(), false);
             String next = Objects.toString(page.nextContinuationToken(), "");
-            if (!collect(page, entries) || (more && (next.isEmpty() || next.equals(token)))) {
+            if (!collect(page, folder, after, entries)
+                    || (more && (next.isEmpty() || next.equals(token)))) {
                 throw new IOException(
                         "cannot list "
                                 + location()
                                 + ": the answer is not a listing of S3; check the endpoint");
             }
             StoreNames.checkCount(entries.size(), location());
-            if (!more) {
+            if (!more || entries.size() >= limit) {
                 entries.sort(Comparator.comparing(Entry::name));
-                return entries;
+                return entries.subList(0, Math.min(limit, entries.size()));
             }
             token = next;
         }
     }
 
     /** Returns false for a malformed page. */
-    private boolean collect(ListObjectsV2Response page, List<Entry> entries) {
+    private boolean collect(
+            ListObjectsV2Response page, String folder, String after, List<Entry> entries) {
         // The SDK reads any XML, such as a web page, as an empty listing.
         if (page.isTruncated() == null && page.name() == null && page.contents().isEmpty()) {
             return false;
@@ -86,14 +95,14 @@ final class S3Store implements BackupStore {
         for (S3Object object : page.contents()) {
             String key = object.key();
             if (key == null
-                    || !key.startsWith(place.prefix())
+                    || !key.startsWith(place.prefix() + folder)
                     || object.size() == null
                     || object.size() < 0) {
                 return false;
             }
             String name = key.substring(place.prefix().length());
             // Consoles store a folder as an empty object.
-            if (!key.endsWith("/") && !name.equals(StoreNames.LOCK)) {
+            if (!key.endsWith("/") && !name.equals(StoreNames.LOCK) && name.compareTo(after) > 0) {
                 entries.add(new Entry(name, object.size()));
             }
         }
@@ -147,13 +156,33 @@ final class S3Store implements BackupStore {
         }
     }
 
+    /** Reads a range with one request, as {@link SharedStore#read} does. */
+    int read(String name, S3Range range) throws IOException {
+        GetObjectRequest request =
+                GetObjectRequest.builder()
+                        .bucket(place.bucket())
+                        .key(place.key(name))
+                        .range(range.header())
+                        .build();
+        try {
+            return calls.call(
+                    "read " + place.shown(name),
+                    s3 -> S3Transport.streaming(() -> s3.getObject(request, range::receive)));
+        } catch (S3Failure e) {
+            if (e.status() == 416) {
+                return 0;
+            }
+            throw e.isNoSuchKey() ? new Missing(place.shown(name)) : e;
+        }
+    }
+
     @Override
     public Upload create(String name) throws IOException {
         StoreNames.checked(name);
         return new S3Upload(temporary, body -> putNew(name, body));
     }
 
-    private void putNew(String name, S3Body body) throws IOException {
+    void putNew(String name, S3Body body) throws IOException {
         confirmLock();
         String id = UUID.randomUUID().toString();
         String key = place.key(name);

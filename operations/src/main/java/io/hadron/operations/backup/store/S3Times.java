@@ -9,10 +9,15 @@ import java.time.Duration;
  * @param pause before the first repeat of a request; it doubles, up to a limit
  * @param silence after which a request without progress is given up
  * @param lease after which a lock that was not renewed may be taken
+ * @param mostAttempts of one request, for callers that repeat it themselves
  */
-record S3Times(Duration pause, Duration silence, Duration lease) {
+record S3Times(Duration pause, Duration silence, Duration lease, int mostAttempts) {
     static final S3Times USUAL =
             new S3Times(Duration.ofMillis(250), Duration.ofSeconds(30), Duration.ofSeconds(15));
+
+    S3Times(Duration pause, Duration silence, Duration lease) {
+        this(pause, silence, lease, Integer.MAX_VALUE);
+    }
 
     static void sleep(Duration time) throws InterruptedIOException {
         try {

@@ -12,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import software.amazon.awssdk.http.AbortableInputStream;
@@ -26,6 +27,8 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 final class S3Transport implements SdkHttpClient {
     /** The largest body of an answer. Longer ranges take several requests. */
     static final int MAX_ANSWER = 8 << 20;
+
+    private static final ScopedValue<Boolean> STREAMING = ScopedValue.newInstance();
 
     private final SdkHttpClient client;
 
@@ -58,6 +61,11 @@ final class S3Transport implements SdkHttpClient {
         }
     }
 
+    /** Makes a call that reads a successful answer itself, so that no copy of it is in the heap. */
+    static <T> T streaming(Supplier<T> call) {
+        return ScopedValue.where(STREAMING, true).call(call::get);
+    }
+
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         ExecutableHttpRequest prepared = client.prepareRequest(request);
@@ -67,6 +75,7 @@ final class S3Transport implements SdkHttpClient {
                 HttpExecuteResponse response = prepared.call();
                 return request.httpRequest().method() == SdkHttpMethod.HEAD
                                 || response.responseBody().isEmpty()
+                                || (STREAMING.isBound() && response.httpResponse().isSuccessful())
                         ? response
                         : whole(response);
             }
