@@ -68,6 +68,13 @@ final class DevCommand implements Callable<Integer> {
     private boolean withWorker;
 
     @Option(
+            names = "--tier",
+            paramLabel = "DIR",
+            description =
+                    "Directory for the old records of streams with retention.local (tier.url). It is created if needed.")
+    private @Nullable Path tier;
+
+    @Option(
             names = "--end-with-input",
             hidden = true,
             description = "Stop when standard input ends.")
@@ -80,6 +87,9 @@ final class DevCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         if (nodes < 1 || nodes > DevLayout.MAX_NODES) {
             System.err.println("error: --nodes must be 1 to " + DevLayout.MAX_NODES);
+            return ServerMain.USAGE;
+        }
+        if (tier != null && !createTier(tier)) {
             return ServerMain.USAGE;
         }
         Path folder = orElse(nodes == 1 ? ".hadron/dev" : ".hadron/dev-cluster").toAbsolutePath();
@@ -109,6 +119,29 @@ final class DevCommand implements Callable<Integer> {
         return nodes == 1 ? node(folder, security, worker) : cluster(folder, security, worker);
     }
 
+    private static boolean createTier(Path directory) {
+        if (directory.toString().matches("|[A-Za-z0-9]+:/.*")) {
+            System.err.println(
+                    "error: --tier takes a directory. For a bucket, set HADRON_TIER_URL.");
+            return false;
+        }
+        try {
+            Files.createDirectories(directory);
+            return true;
+        } catch (IOException e) {
+            System.err.println(
+                    "error: the tier's directory " + directory + " cannot be used: " + e);
+            System.err.println("Check that it may be written, or name another one with --tier.");
+            return false;
+        }
+    }
+
+    private Map<String, String> tierSettings() {
+        return tier == null
+                ? Map.of()
+                : Map.of("HADRON_TIER_URL", tier.toAbsolutePath().toString());
+    }
+
     private int node(Path folder, @Nullable DevSecurity security, @Nullable DevWorker worker)
             throws InterruptedException {
         Map<String, String> settings = new HashMap<>(ConfigLoader.ownVariables(System.getenv()));
@@ -116,6 +149,7 @@ final class DevCommand implements Callable<Integer> {
         settings.put("HADRON_LISTEN_PORT", Integer.toString(port));
         settings.put("HADRON_ADMIN_PORT", Integer.toString(httpPort));
         ServerMain.putKafkaPort(settings, kafkaPort);
+        settings.putAll(tierSettings());
         settings.putIfAbsent("HADRON_KAFKA_AUTO_CREATE", "true");
         settings.putIfAbsent("HADRON_KAFKA_INITIAL_REBALANCE_DELAY", "0s");
         // With a secret, other nodes may join and later look for this node at the same address.
@@ -159,7 +193,7 @@ final class DevCommand implements Callable<Integer> {
             return unusableData(folder, e);
         }
         ServerMain.STOP.disarm();
-        return new DevCluster(layout, security, worker).run();
+        return new DevCluster(layout, tierSettings(), security, worker).run();
     }
 
     private static int unusableData(Path folder, Exception cause) {

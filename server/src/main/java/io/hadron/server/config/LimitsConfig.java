@@ -44,7 +44,8 @@ public record LimitsConfig(
                         value = "640MiB",
                         doc =
                                 "Direct memory for requests, cached batches and reads from disk; at"
-                                        + " least inbound + shards.tailCache + 64MiB. To raise it, also"
+                                        + " least inbound + shards.tailCache + 64MiB, and tier.cache"
+                                        + " more on a node with a tier. To raise it, also"
                                         + " raise -XX:MaxDirectMemorySize in HADRON_JVM_OPTS, to 64MiB more"
                                         + " than this.")
                 DataSize directMemory,

@@ -22,6 +22,7 @@ public record ServerConfig(
                 ReplicationConfig replication,
         @Section("This node's part of the cluster controller.") ControllerConfig controller,
         @Section("The store on disk.") StoreConfig storage,
+        @Section("The object storage for the old records of streams.") TierConfig tier,
         @Section("Threads and memory of partitions.") ShardsConfig shards,
         @Section("Limits for clients.") LimitsConfig limits,
         @Section("Threads, buffers and timeouts of client connections.") NetworkConfig network,
@@ -34,12 +35,15 @@ public record ServerConfig(
     private static final int STRONG_SECRET_LENGTH = 32;
 
     public ServerConfig {
-        DataSize needed = limits.inbound().plus(shards.tailCache()).plus(ROOM_FOR_READS);
+        DataSize needed =
+                limits.inbound().plus(shards.tailCache()).plus(tier.memory()).plus(ROOM_FOR_READS);
         Checks.that(
                 limits.directMemory().compareTo(needed) >= 0,
                 "limits.directMemory ("
                         + limits.directMemory()
-                        + ") must be at least limits.inbound + shards.tailCache + 64MiB ("
+                        + ") must be at least limits.inbound + shards.tailCache"
+                        + (tier.isSet() ? " + tier.cache" : "")
+                        + " + 64MiB ("
                         + needed
                         + ")");
         Checks.that(
@@ -94,13 +98,14 @@ public record ServerConfig(
 
     /**
      * Memory for batches from other nodes that are not on disk yet: the direct memory that client
-     * requests, the tail cache and reads from disk leave free.
+     * requests, the caches and reads from disk leave free.
      */
     public DataSize roomForArrivals() {
         long left =
                 limits.directMemory().bytes()
                         - limits.inbound().bytes()
                         - shards.tailCache().bytes()
+                        - tier.memory().bytes()
                         - ROOM_FOR_READS.bytes();
         return new DataSize(Math.max(left, LEAST_ROOM_FOR_ARRIVALS.bytes()));
     }

@@ -35,6 +35,7 @@ public final class DevCluster {
     private static final @Nullable String RECORD = System.getProperty("hadron.dev.record");
 
     private final DevLayout layout;
+    private final Map<String, String> settings;
     private final @Nullable DevSecurity security;
     private final @Nullable DevWorker worker;
     private final List<NodeProcess> nodes = new ArrayList<>();
@@ -44,10 +45,14 @@ public final class DevCluster {
     private volatile int exitCode;
 
     public DevCluster(
-            DevLayout layout, @Nullable DevSecurity security, @Nullable DevWorker worker) {
+            DevLayout layout,
+            Map<String, String> settings,
+            @Nullable DevSecurity security,
+            @Nullable DevWorker worker) {
         this.worker = worker;
         this.security = security;
         this.layout = layout;
+        this.settings = settings;
     }
 
     /**
@@ -201,6 +206,7 @@ public final class DevCluster {
                 .dev(place.data(), place.port(), place.httpPort())
                 .arguments("--end-with-input")
                 .set(security == null ? Map.of() : security.settings())
+                .set(settings)
                 .set("HADRON_NODE_ID", place.name())
                 .set("HADRON_CLUSTER_SECRET", layout.secret())
                 .set("HADRON_CONTROLLER_PORT", Integer.toString(place.controllerPort()))

@@ -34,6 +34,14 @@ final class Sights {
                                             "operations",
                                             "proto",
                                             "server")),
+                            Map.entry(
+                                    "tier",
+                                    List.of(
+                                            "control.tier",
+                                            "core",
+                                            "operations",
+                                            "server.config",
+                                            "server.node")),
                             Map.entry("client", List.of("proto")),
                             Map.entry(
                                     "testkit",

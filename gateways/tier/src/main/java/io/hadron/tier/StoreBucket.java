@@ -1,0 +1,123 @@
+package io.hadron.tier;
+
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.store.BackupStore;
+import io.hadron.operations.backup.store.SharedStore;
+import io.hadron.server.node.TierService;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** The bucket of a node, on a store whose calls block. */
+final class StoreBucket implements TierService.Bucket {
+    private interface Step<T> {
+        T run(SharedStore store, Loan loan) throws IOException;
+    }
+
+    private final String location;
+    private final StoreAccess access;
+    private final Requests requests;
+
+    StoreBucket(String location, StoreAccess access, Duration patience) {
+        this.location = location;
+        this.access = access;
+        this.requests = new Requests(location, patience);
+    }
+
+    @Override
+    public String location() {
+        return location;
+    }
+
+    @Override
+    public void put(String name, Content content, Consumer<Answer<Boolean>> then) {
+        start(
+                then,
+                (store, loan) -> {
+                    try {
+                        store.put(
+                                name,
+                                content.size(),
+                                () -> new ContentStream(content, loan, requests));
+                        return true;
+                    } catch (BackupStore.Taken _) {
+                        return false;
+                    }
+                });
+    }
+
+    @Override
+    public void get(String name, long position, ByteBuffer into, Consumer<Answer<Integer>> then) {
+        ByteBuffer target = into.slice();
+        start(
+                then,
+                (store, loan) -> {
+                    SharedStore.Sink sink =
+                            (offset, bytes, count) ->
+                                    loan.use(() -> target.put(offset, bytes, 0, count));
+                    try {
+                        return store.read(name, position, target.remaining(), sink);
+                    } catch (BackupStore.Missing e) {
+                        requireIdentity(store, name);
+                        throw e;
+                    }
+                });
+    }
+
+    /** Under a wrong URL every pack is absent. Readers must then wait, since nothing is damaged. */
+    private static void requireIdentity(SharedStore store, String absent) throws IOException {
+        String identity = absent.split("/")[0] + "/identity";
+        if (!absent.equals(identity)) {
+            try {
+                store.read(identity, 0, 1, (_, _, _) -> {});
+            } catch (BackupStore.Missing e) {
+                throw new IOException(
+                        e.getMessage() + "; check that tier.url names the tier of this cluster", e);
+            }
+        }
+    }
+
+    @Override
+    public void list(String folder, String after, int limit, Consumer<Answer<List<Entry>>> then) {
+        start(
+                then,
+                (store, _) ->
+                        store.list(folder, after, limit).stream()
+                                .map(file -> new Entry(file.name(), file.size()))
+                                .toList());
+    }
+
+    @Override
+    public void delete(String name, Consumer<Answer<String>> then) {
+        start(
+                then,
+                (store, _) -> {
+                    store.delete(name);
+                    return name;
+                });
+    }
+
+    private <T> void start(Consumer<Answer<T>> then, Step<T> step) {
+        requests.start(loan -> answer(step, loan), then);
+    }
+
+    private <T> Answer<T> answer(Step<T> step, Loan loan) {
+        try {
+            return new Done<>(step.run(access.store(), loan));
+        } catch (BackupStore.Missing _) {
+            return new Missing<>();
+        } catch (IOException e) {
+            return new Failed<>(access.explain(Objects.toString(e.getMessage(), e.toString())));
+        } catch (OperationFailure e) {
+            return new Failed<>(access.explain(e.text() + ". " + e.advice()));
+        }
+    }
+
+    @Override
+    public void close() {
+        requests.close();
+    }
+}
