@@ -97,10 +97,14 @@ final class Founding implements NodeIdentity.Founder {
                 PeerVersions.of(version));
     }
 
-    /** The configured properties, and the id and heap of this process. */
+    /** The configured properties, and the id, tier and heap of this process. */
     private SortedMap<String, String> properties() {
         SortedMap<String, String> all = new TreeMap<>(config.node().propertyMap());
         all.put("pid", Long.toString(ProcessHandle.current().pid()));
+        all.remove(NodeProfile.TIER);
+        if (config.tier().isSet()) {
+            all.put(NodeProfile.TIER, "true");
+        }
         if (all.size() < Labels.MAX_COUNT) {
             all.put(NodeProfile.HEAP, Long.toString(JvmMemory.heapBytes()));
         }

@@ -37,7 +37,8 @@ record S3Body(Supplier<RangeStream.Source> readings, long length, String md5) {
     }
 
     private static RangeStream.Source inOrder(InputStream in) {
-        return (into, _) -> in.read(into.array(), into.position(), into.remaining());
+        return (into, _) ->
+                in.read(into.array(), into.arrayOffset() + into.position(), into.remaining());
     }
 
     static S3Body of(byte[] bytes) {
