@@ -40,6 +40,12 @@ public record Tombstone(
         return new Tombstone(id, ref, stream, deletedMs, left, tierPasses, tierEmptiedMs);
     }
 
+    /** A first pass far in the future was noted by a wrong clock, and delays nothing. */
+    public boolean needsTierPass(long nowMs, long secondPassMs) {
+        return tierPasses == TIER_PASSES
+                || (tierPasses > 0 && Math.abs(nowMs - tierEmptiedMs) >= secondPassMs);
+    }
+
     public Tombstone afterTierPass(long timeMs) {
         return new Tombstone(id, ref, stream, deletedMs, pending, tierPasses - 1, timeMs);
     }
