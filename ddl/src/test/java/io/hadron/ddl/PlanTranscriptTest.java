@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -54,6 +55,7 @@ class PlanTranscriptTest {
             strings = {
                 "streams",
                 "compaction",
+                "tiering",
                 "offsets-and-timestamps",
                 "mirrors",
                 "followers",
@@ -95,7 +97,7 @@ class PlanTranscriptTest {
     private String run(String commandLine, String text) {
         List<String> words = new ArrayList<>(Arrays.asList(commandLine.split(" ", -1)));
         return switch (words.removeFirst()) {
-            case "node" -> node(words.getFirst());
+            case "node" -> node(words.getFirst(), words.contains("--tier"));
             case "plan", "apply" -> change(text, options(words), commandLine.startsWith("apply"));
             case "upgrade" ->
                     upgrade(
@@ -112,12 +114,20 @@ class PlanTranscriptTest {
         };
     }
 
-    private String node(String number) {
+    private String node(String number, boolean tier) {
         NodeId id = new NodeId(Integer.parseInt(number));
         var versions = new NodeVersions("", FeatureLevel.NEWEST, 1);
         var profile = new NodeProfile("host:7400", "", "", new TreeMap<>(), versions);
-        apply(new NodeStarted(new UUID(1, 1), id, profile, new UUID(2, id.value()), 1, 1, 1_000));
-        return state.nodes().size() + " nodes\n";
+        if (tier) {
+            profile = profile.withProperties(Map.of(NodeProfile.TIER, "true"));
+        }
+        long session = state.node(id) == null ? 1 : state.node(id).session() + 1;
+        var started =
+                new NodeStarted(
+                        new UUID(1, 1), id, profile, new UUID(2, id.value()), session, 1, 1_000);
+        return apply(started) instanceof MetadataOutcome.Rejected refused
+                ? refused.problems().getFirst() + "\n"
+                : state.nodes().size() + " nodes\n";
     }
 
     private String resize(@Nullable ChangeSet changes) {

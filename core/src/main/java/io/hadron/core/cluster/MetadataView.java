@@ -37,6 +37,13 @@ public interface MetadataView {
     /** The log index of the last applied command. */
     long version();
 
+    /**
+     * Like {@link #version}, but new rows of the tier leave it alone. They may come every second,
+     * and must not repeat work over all partitions. It is not stored, so it may differ between
+     * nodes.
+     */
+    long layoutVersion();
+
     /** The version of the last change set that changed an object; 0 if there is none. */
     long schemaVersion();
 

@@ -55,6 +55,9 @@ public record ControlGroup(
     /** The largest number of nodes that may hold the data of a group at once. */
     public static final int MAX_HOLDERS = 15;
 
+    /** A forced recovery of the cluster controller skips this many terms. */
+    public static final long SKIPPED_TERMS = 1_000_000;
+
     public ControlGroup {
         replicas = distinct(replicas);
         // One list for both sets saves heap on every node.

@@ -244,18 +244,18 @@ final class ClusterDuties implements AutoCloseable {
 
     private void balance(MetadataView view) throws InterruptedException {
         quiet++;
-        boolean again = view.version() == plannedVersion;
+        boolean again = view.layoutVersion() == plannedVersion;
         if (again && quiet < QUIET_PERIODS) {
             return;
         }
         quiet = 0;
-        plannedVersion = view.version();
+        plannedVersion = view.layoutVersion();
         Rebalancer.Limits usual = Rebalancer.Limits.usual(view);
         Rebalancer.Limits limits =
                 awaited.any(view.nodes(), sync::isThere, nowMs())
                         ? usual.withLeadersAtRest()
                         : usual;
-        PlanInputs now = new PlanInputs(view.version(), limits);
+        PlanInputs now = new PlanInputs(view.layoutVersion(), limits);
         if (now.equals(atRest)) {
             return;
         }

@@ -69,7 +69,7 @@ final class EventWriter implements WriterLoop.Round {
                 stream == null ? null : view.controlGroup(ControlGroupKind.SPC, stream.id(), 0);
         if (group == null
                 || !group.leader().equals(source.node())
-                || view.version() == writtenVersion) {
+                || view.layoutVersion() == writtenVersion) {
             return REST_MS;
         }
         StreamController partition = partitions.partition(group.id().value());
@@ -81,7 +81,7 @@ final class EventWriter implements WriterLoop.Round {
         while (more) {
             more = writeBatch(partition, events);
         }
-        writtenVersion = view.version();
+        writtenVersion = view.layoutVersion();
         return REST_MS;
     }
 

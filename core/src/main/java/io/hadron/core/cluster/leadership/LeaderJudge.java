@@ -98,7 +98,7 @@ public final class LeaderJudge {
      */
     public List<ControlGroup> due(MetadataView view, long nowMs) {
         List<ControlGroup> due = new ArrayList<>();
-        if (view.version() == restingVersion) {
+        if (view.layoutVersion() == restingVersion) {
             return due;
         }
         TreeSet<ControlGroupId> idle = new TreeSet<>();
@@ -113,7 +113,7 @@ public final class LeaderJudge {
                 .removeIf(entry ->
                         !idle.contains(entry.getKey())
                                 && isForgotten(view, entry.getKey(), entry.getValue(), nowMs));
-        restingVersion = cases.isEmpty() ? view.version() : -1;
+        restingVersion = cases.isEmpty() ? view.layoutVersion() : -1;
         return due;
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class ControllerLoss {
     /** How many numbers are skipped: far more than the lost commands can have used. */
-    static final long TERMS = 1_000_000;
+    static final long TERMS = ControlGroup.SKIPPED_TERMS;
 
     static final long IDS = 1_000_000;
     static final long PRODUCER_IDS = 1L << 40;

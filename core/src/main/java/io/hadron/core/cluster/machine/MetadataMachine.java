@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.machine;
 
 import io.hadron.core.cluster.AccessCommand;
+import io.hadron.core.cluster.AdvanceTier;
 import io.hadron.core.cluster.DormancyCommand;
 import io.hadron.core.cluster.HealCommand;
 import io.hadron.core.cluster.MetadataCommand;
@@ -100,7 +101,10 @@ public final class MetadataMachine {
                     case MirrorCommand.Promote promote ->
                             new PromotionApplier(state, editor, promote).apply();
                 };
-        Transition transition = editor.finish(outcome);
+        Transition transition =
+                command instanceof AdvanceTier
+                        ? editor.finishInLayoutOf(state, outcome)
+                        : editor.finish(outcome);
         check(state, transition);
         return transition;
     }

@@ -69,8 +69,11 @@ public final class PlanMemory {
         evenReplicas &= sameSize;
         evenLeaders &= sameSize;
         for (ControlGroup group : changed.controlGroups()) {
-            restless.add(group.stream());
             ControlGroup was = before.controlGroup(group.id());
+            if (was != null && group.tier() != null && was.withTier(group.tier()).equals(group)) {
+                continue; // an upload moves nothing
+            }
+            restless.add(group.stream());
             boolean sameSet = was != null && was.replicas().equals(group.replicas());
             evenReplicas &= sameSet;
             evenLeaders &=

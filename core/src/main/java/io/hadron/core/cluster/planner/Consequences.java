@@ -189,6 +189,11 @@ public final class Consequences {
         boolean shorter = stream.spec().retention().losesDataWhenChangedTo(next.retention());
         boolean smaller = next.maxRecordSize().compareTo(stream.spec().maxRecordSize()) < 0;
         boolean compacts = next.retention().compact() && !stream.spec().retention().compact();
+        if (stream.spec().retention().isTiered() && !next.retention().isTiered()) {
+            warn(
+                    stream,
+                    "uploads stop, so the disks must hold all new records; those in the tier stay readable until they expire");
+        }
         if (compacts) {
             warn(
                     stream,

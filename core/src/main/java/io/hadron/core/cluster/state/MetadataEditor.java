@@ -85,6 +85,11 @@ public final class MetadataEditor {
         return new Transition(state(), outcome, events, changes);
     }
 
+    /** Ends a command that has changed only rows of the tier. */
+    public Transition finishInLayoutOf(MetadataState before, MetadataOutcome outcome) {
+        return new Transition(state().withLayoutOf(before), outcome, events, changes);
+    }
+
     public long version() {
         return version;
     }

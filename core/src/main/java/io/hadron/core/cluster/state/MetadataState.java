@@ -41,9 +41,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetadataState implements MetadataView {
     private final long version;
+    private final long layoutVersion;
     private final Tables tables;
 
     MetadataState(long version, Tables tables) {
+        this(version, version, tables);
+    }
+
+    private MetadataState(long version, long layoutVersion, Tables tables) {
+        this.layoutVersion = layoutVersion;
         this.version = version;
         this.tables = tables;
     }
@@ -65,6 +71,11 @@ public final class MetadataState implements MetadataView {
     /** This state under a later version, after commands that changed nothing. */
     public MetadataState at(long laterVersion) {
         return new MetadataState(laterVersion, tables);
+    }
+
+    /** This state, which differs from an earlier one only in rows of the tier. */
+    MetadataState withLayoutOf(MetadataState earlier) {
+        return new MetadataState(version, earlier.layoutVersion, tables);
     }
 
     @Override
@@ -134,6 +145,11 @@ public final class MetadataState implements MetadataView {
     @Override
     public long version() {
         return version;
+    }
+
+    @Override
+    public long layoutVersion() {
+        return layoutVersion;
     }
 
     @Override

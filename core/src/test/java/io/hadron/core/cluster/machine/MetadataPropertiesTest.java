@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** What must hold after every command, whatever the commands are. */
 class MetadataPropertiesTest {
-    private static final int WORLDS = 30;
+    private static final int WORLDS = 45;
     private static final int COMMANDS = 200;
 
     private final TreeSet<Long> idsEverSeen = new TreeSet<>();
@@ -74,6 +74,7 @@ class MetadataPropertiesTest {
             checkTerms(scene.state);
             checkReferences(scene.state);
             checkMirrors(before, scene.state);
+            checkTier(before, scene.state);
             assertThat(before.version()).as("snapshots do not move").isEqualTo(i);
             assertThat(Digest.of(before.entries().toString())).isEqualTo(beforeDigest);
         }
@@ -139,7 +140,29 @@ class MetadataPropertiesTest {
                         .isNotNull();
             }
         }
-        state.tombstones().forEach(tombstone -> assertThat(tombstone.pending()).isNotEmpty());
+        state.tombstones()
+                .forEach(tombstone ->
+                        assertThat(tombstone.pending().size() + tombstone.tierPasses())
+                                .isPositive());
+    }
+
+    private static void checkTier(MetadataState before, MetadataState state) {
+        for (ControlGroup old : before.controlGroups()) {
+            ControlGroup now = state.controlGroup(old.id());
+            if (old.tier() != null && now == null) {
+                assertThat(state.tombstone(old.stream()).tierPasses()).isEqualTo(2);
+            } else if (old.tier() != null) {
+                assertThat(now.tier().first()).isGreaterThanOrEqualTo(old.tier().first());
+                assertThat(now.tier().tierEnd()).isGreaterThanOrEqualTo(old.tier().tierEnd());
+            }
+            if (now != null && now.hasPacks()) {
+                assertThat(state.stream(now.stream()).spec().retention().compact()).isFalse();
+                assertThat(state.nodes()).allMatch(node -> node.profile().hasTier());
+            }
+        }
+        if (before.tierIdentity() != null) {
+            assertThat(state.tierIdentity()).isEqualTo(before.tierIdentity());
+        }
     }
 
     private static void checkMirrors(MetadataState before, MetadataState state) {

@@ -14,6 +14,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.LocalRetention;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
@@ -35,7 +36,7 @@ final class RandomCommands {
     private final List<ApplyChangeSet> sent = new ArrayList<>();
     private final RandomMirrors mirrors;
 
-    /** Half of the worlds stay at the first levels. */
+    /** A third of the worlds stay at the first levels. */
     private final int topLevel;
 
     private int requests;
@@ -43,17 +44,20 @@ final class RandomCommands {
     RandomCommands(Random random) {
         this.random = random;
         this.mirrors = new RandomMirrors(random);
-        this.topLevel = random.nextInt(10) < 5 ? 3 : FeatureLevel.MIRRORS;
+        this.topLevel =
+                List.of(3, FeatureLevel.MIRRORS, FeatureLevel.TIERING).get(random.nextInt(3));
     }
 
     MetadataCommand next(MetadataView state) {
-        if (topLevel == FeatureLevel.MIRRORS && random.nextInt(5) == 0) {
+        if (topLevel >= FeatureLevel.MIRRORS && random.nextInt(5) == 0) {
             if (state.nodes().isEmpty()) {
                 return nodeStarted(state);
             }
             return state.featureLevel() < topLevel
                     ? new RaiseLevel(state.clusterId(), topLevel, time())
-                    : mirrors.command(state, time());
+                    : topLevel == FeatureLevel.TIERING
+                            ? new RandomTiers(random).command(state)
+                            : mirrors.command(state, time());
         }
         return switch (random.nextInt(10)) {
             case 0 ->
@@ -76,6 +80,9 @@ final class RandomCommands {
         UUID store = random.nextInt(10) == 0 ? new UUID(8, 8) : new UUID(2, node.value());
         NodeVersions versions = new NodeVersions("", random.nextInt(20) == 0 ? 1 : topLevel, 1);
         NodeProfile profile = new NodeProfile("host:" + node, "", "", new TreeMap<>(), versions);
+        if (random.nextInt(10) > 0) {
+            profile = profile.withProperties(Map.of(NodeProfile.TIER, "true"));
+        }
         return new NodeStarted(Wishes.CLUSTER, node, profile, store, session, 1, time());
     }
 
@@ -167,6 +174,11 @@ final class RandomCommands {
     }
 
     private Retention retention() {
+        if (topLevel == FeatureLevel.TIERING && random.nextBoolean()) {
+            return random.nextInt(3) == 0
+                    ? Retention.COMPACTED
+                    : Retention.UNLIMITED.withLocal(new LocalRetention(null, DataSize.ofMib(1)));
+        }
         return random.nextBoolean()
                 ? Retention.UNLIMITED
                 : new Retention(null, DataSize.ofMib(1 + random.nextInt(3)));
