@@ -20,8 +20,8 @@ final class PackFields {
         this.bytes = bytes;
     }
 
-    static PackFields writer(byte version, int entries) {
-        return new PackFields(ByteBuffer.allocate(entries * ENTRY_BYTES).put(version));
+    static PackFields writer(byte version, int entries, int moreBytes) {
+        return new PackFields(ByteBuffer.allocate(entries * ENTRY_BYTES + moreBytes).put(version));
     }
 
     /** Refuses all bad input with an {@link IllegalArgumentException}. */
@@ -75,6 +75,17 @@ final class PackFields {
                     "the number " + number + ", above the limit of " + most);
         }
         return (int) number;
+    }
+
+    void putBytes(ByteBuffer content) {
+        putNumber(content.remaining());
+        bytes.put(content);
+    }
+
+    ByteBuffer bytes(int most) {
+        byte[] content = new byte[upTo(Math.min(most, bytes.remaining()))];
+        bytes.get(content);
+        return ByteBuffer.wrap(content);
     }
 
     void putChecksum(Checksum checksum) {

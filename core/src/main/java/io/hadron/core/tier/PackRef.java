@@ -30,7 +30,7 @@ public record PackRef(PackFile file, Extent extent, Totals before, @Nullable Pac
     }
 
     public byte[] encode() {
-        PackFields out = PackFields.writer(VERSION, 1);
+        PackFields out = PackFields.writer(VERSION, 1, 0);
         out.putRef(this);
         return out.written();
     }
