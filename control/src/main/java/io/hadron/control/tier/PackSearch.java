@@ -1,0 +1,220 @@
+package io.hadron.control.tier;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.hadron.core.tier.Extent;
+import io.hadron.core.tier.PackCut;
+import io.hadron.core.tier.PackList;
+import io.hadron.core.tier.PackRef;
+import io.hadron.core.tier.PackRetention;
+import io.hadron.core.tier.Piece;
+import io.hadron.core.tier.TieredLog;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Answers questions about one tiered log, from catalogs where they tell enough. {@link ReadLoop}
+ * only.
+ */
+record PackSearch(
+        Catalogs catalogs,
+        Pieces pieces,
+        RecordCounts counts,
+        ReadLoop loop,
+        Lane lane,
+        TieredLog log) {
+
+    CompletableFuture<PackRef> packAt(long offset) {
+        return catalogs.at(lane, log.newest(), offset);
+    }
+
+    CompletableFuture<PackList> list() {
+        return catalogs.before(lane, log.newest(), log.first())
+                .thenApply(list -> list.plus(log.newest()));
+    }
+
+    /** Finds the first wanted piece that ends beyond an offset. */
+    CompletableFuture<Optional<PieceId>> piece(long from, Predicate<Extent> wanted) {
+        return catalogs.find(lane, log.newest(), from, page -> wanted.test(page.extent()))
+                .thenCompose(found ->
+                        found.isEmpty()
+                                ? completedFuture(Optional.empty())
+                                : catalogs.open(lane, found.get())
+                                        .thenCompose(pack -> pieceFrom(pack, from, wanted)));
+    }
+
+    private CompletableFuture<Optional<PieceId>> pieceFrom(
+            OpenPack pack, long from, Predicate<Extent> wanted) {
+        for (int index = pack.indexOf(from); index < pack.pieces().size(); index++) {
+            if (wanted.test(pack.pieces().get(index).extent())) {
+                return completedFuture(Optional.of(pack.key(index)));
+            }
+        }
+        return piece(pack.ref().end(), wanted);
+    }
+
+    /**
+     * @param bytesLeft bounds the search among batches whose headers are younger than their
+     *     records. Starting too early repeats records but loses none
+     */
+    CompletableFuture<Long> offsetForTime(long from, long timeMs, long bytesLeft) {
+        if (bytesLeft <= 0) {
+            return completedFuture(from);
+        }
+        return piece(from, extent -> extent.records() > 0 && extent.recordTimeMs() >= timeMs)
+                .thenCompose(found -> {
+                    if (found.isEmpty()) {
+                        return completedFuture(log.end());
+                    }
+                    Extent extent = found.get().piece().extent();
+                    return pieces.get(lane, found.get())
+                            .thenApply(bytes ->
+                                    PieceBatches.offsetForTime(bytes.bytes(), from, timeMs))
+                            .thenComposeAsync(
+                                    offset ->
+                                            offset < extent.end()
+                                                    ? completedFuture(offset)
+                                                    : offsetForTime(
+                                                            offset,
+                                                            timeMs,
+                                                            bytesLeft - extent.bytes()),
+                                    loop);
+                });
+    }
+
+    CompletableFuture<Long> largestTime() {
+        return cutAt(log.first())
+                .thenCompose(cut -> {
+                    Extent rest = cut.rest();
+                    return rest == null
+                            ? completedFuture(Extent.NO_TIME)
+                            : largestTime(log.newest(), rest.end(), rest.recordTimeMs());
+                });
+    }
+
+    private CompletableFuture<Long> largestTime(PackRef last, long from, long knownMs) {
+        if (from >= last.end()) {
+            return completedFuture(knownMs);
+        }
+        return catalogs.allBefore(lane, last, from)
+                .thenCompose(list -> {
+                    long timeMs =
+                            list.plus(last)
+                                    .from(from)
+                                    .map(PackList.Page::extent)
+                                    .filter(extent -> extent.base() >= from)
+                                    .mapToLong(Extent::recordTimeMs)
+                                    .reduce(knownMs, Math::max);
+                    return list.from(from)
+                            .findFirst()
+                            .filter(page -> page.extent().base() < from)
+                            .map(page -> largestTime(page.last(), from, timeMs))
+                            .orElseGet(() -> completedFuture(timeMs));
+                });
+    }
+
+    /** Returns the running total of records at an offset, if that needs no request. Thread-safe. */
+    OptionalLong knownRecordsBefore(long offset) {
+        PackRef newest = log.newest();
+        if (offset >= log.end()) {
+            return OptionalLong.of(newest.totals().records());
+        }
+        OptionalLong known =
+                offset < newest.base()
+                        ? OptionalLong.empty()
+                        : RecordCounts.within(newest.extent(), newest.before().records(), offset);
+        return known.isPresent() ? known : counts.before(log.folder(), offset);
+    }
+
+    CompletableFuture<Long> recordsBefore(long offset) {
+        return knownOr(
+                knownRecordsBefore(offset),
+                () -> packAt(offset).thenCompose(pack -> recordsBefore(pack, offset)));
+    }
+
+    private CompletableFuture<Long> recordsBefore(PackRef pack, long offset) {
+        return knownOr(
+                RecordCounts.within(pack.extent(), pack.before().records(), offset),
+                () -> catalogs.open(lane, pack).thenCompose(open -> recordsBefore(open, offset)));
+    }
+
+    private CompletableFuture<Long> recordsBefore(OpenPack pack, long offset) {
+        int index = pack.indexOf(offset);
+        Extent piece = pack.pieces().get(index).extent();
+        long before = pack.recordsBefore(index);
+        return knownOr(
+                RecordCounts.within(piece, before, offset),
+                () ->
+                        pieces.get(lane, pack.key(index))
+                                .thenApply(bytes -> {
+                                    counts.learn(log.folder(), piece, before, bytes.bytes());
+                                    return counts.before(log.folder(), offset).orElseThrow();
+                                }));
+    }
+
+    private static CompletableFuture<Long> knownOr(
+            OptionalLong known, Supplier<CompletableFuture<Long>> search) {
+        return known.isPresent() ? completedFuture(known.getAsLong()) : search.get();
+    }
+
+    CompletableFuture<PackCut> cutAt(long offset) {
+        return offset >= log.end()
+                ? completedFuture(PackCut.after(log.newest()))
+                : packAt(offset).thenCompose(pack -> cut(pack, offset));
+    }
+
+    private CompletableFuture<PackCut> cut(PackRef ref, long offset) {
+        if (offset == ref.base()) {
+            return completedFuture(PackCut.before(ref));
+        }
+        return catalogs.open(lane, ref)
+                .thenCompose(pack -> {
+                    int index = pack.indexOf(offset);
+                    Extent piece = pack.pieces().get(index).extent();
+                    Optional<Extent> later =
+                            pack.pieces().stream()
+                                    .skip(index + 1L)
+                                    .map(Piece::extent)
+                                    .reduce(Extent::plus);
+                    CompletableFuture<Extent> rest =
+                            offset == piece.base()
+                                    ? completedFuture(piece)
+                                    : pieces.get(lane, pack.key(index))
+                                            .thenApply(bytes ->
+                                                    PieceBatches.from(bytes.bytes(), offset));
+                    return rest.thenApply(part ->
+                            notBelowFirst(PackCut.within(ref, later.map(part::plus).orElse(part))));
+                });
+    }
+
+    private PackCut notBelowFirst(PackCut cut) {
+        return new PackCut(Math.max(log.first(), cut.first()), cut.before(), cut.rest());
+    }
+
+    CompletableFuture<PackCut> retain(PackRetention retention, long from) {
+        PackRef newest = log.newest();
+        return catalogs.find(
+                        lane,
+                        newest,
+                        from,
+                        page -> retention.keeps(page.extent(), page.last().totals(), newest))
+                .thenCompose(found -> {
+                    if (found.isEmpty()) {
+                        return completedFuture(PackCut.after(newest));
+                    }
+                    // Records that a trim has deleted keep nothing. A damaged pack counts as a
+                    // whole.
+                    PackRef pack = found.get();
+                    return PackFault.onDamage(
+                                    cut(pack, Math.max(from, pack.base())),
+                                    _ -> completedFuture(notBelowFirst(PackCut.before(pack))))
+                            .thenCompose(cut ->
+                                    retention.keeps(cut, newest)
+                                            ? completedFuture(cut)
+                                            : retain(retention, pack.end()));
+                });
+    }
+}
