@@ -58,6 +58,11 @@ kafka:
   # Serves Kafka's clients on port 9092.
   enabled: false
 
+# The bucket for old records is set below, such as config: {tier: {url: "s3://bucket/prefix", region: eu-west-1}}.
+tier:
+  # A Secret with access-key and secret-key, and optionally session-token and ca.pem. Changes need no restart.
+  secretName: ""
+
 # Settings of docs/reference/config.md, such as {cluster: {healAfter: 1h}}.
 # The chart sets addresses, ports and TLS itself. Passwords belong in extraEnv, with a secretKeyRef.
 config:
@@ -89,6 +94,9 @@ priorityClassName: ""
 # For all pods. Set fsGroup to null where the platform assigns it, as OpenShift does.
 podSecurityContext:
   fsGroup: 7400
+
+# An existing ServiceAccount for the nodes, for example one whose cloud identity may use the tier.
+serviceAccountName: ""
 
 # For the pods of the nodes.
 podLabels: {}

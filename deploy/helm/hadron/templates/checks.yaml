@@ -29,6 +29,12 @@
 {{- fail "Secured nodes show their metrics only with a token. Set monitoring.tokenSecret." }}
 {{- end }}
 
+{{- if (.Values.tier).secretName }}
+{{- if or (dig "tier" "credentials" "" .Values.config) (not (hasPrefix "s3://" (dig "tier" "url" "" .Values.config))) }}
+{{- fail "tier.secretName holds the keys of a bucket. Set config.tier.url to s3://bucket/prefix, and leave out config.tier.credentials." }}
+{{- end }}
+{{- end }}
+
 {{- /* helm template sees no cluster, so this rule applies only to helm install and helm upgrade. */}}
 {{- /* The first pod is the last one to get a change. */}}
 {{- $pod := lookup "v1" "Pod" .Release.Namespace (print $name "-0") }}

@@ -15,7 +15,7 @@ spec:
         app: {{ include "hadron.name" . }}-rollout-check
         {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
-      {{- include "hadron.pod" (list . .Values) | nindent 6 }}
+      {{- include "hadron.pod" (list . (omit .Values "serviceAccountName")) | nindent 6 }}
       restartPolicy: Never
       containers:
         - name: check

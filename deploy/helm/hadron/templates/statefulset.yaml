@@ -53,7 +53,9 @@ spec:
             matchLabels: {app: {{ $name }}}
         {{- end }}
       {{- if $lookup }}
+      {{- if not .Values.serviceAccountName }}
       serviceAccountName: {{ $name }}
+      {{- end }}
       initContainers:
         - name: zone
           {{- include "hadron.program" . | nindent 10 }}
@@ -110,6 +112,9 @@ spec:
             {{- if .Values.kafka.enabled }}
             - {name: HADRON_KAFKA_ENABLED, value: "true"}
             {{- end }}
+            {{- if (.Values.tier).secretName }}
+            - {name: HADRON_TIER_CREDENTIALS, value: /tier-credentials}
+            {{- end }}
             {{- with .Values.heap }}
             - {name: HADRON_HEAP, value: -Xmx{{ include "hadron.mebibytes" . }}m}
             {{- end }}
@@ -158,6 +163,9 @@ spec:
             {{- if $zones.enabled }}
             - {name: zone, mountPath: /zone, readOnly: true}
             {{- end }}
+            {{- if (.Values.tier).secretName }}
+            - {name: tier-credentials, mountPath: /tier-credentials, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - {name: tmp, emptyDir: {}}
@@ -182,6 +190,11 @@ spec:
             items:
               - path: name
                 fieldRef: {fieldPath: "metadata.labels['{{ $zones.label }}']"}
+        {{- end }}
+        {{- with (.Values.tier).secretName }}
+        # A node starts without the Secret, and reports that it cannot reach the tier.
+        - name: tier-credentials
+          secret: {secretName: {{ quote . }}, optional: true, defaultMode: 288}
         {{- end }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:

@@ -97,6 +97,8 @@ class ChartTest {
                     workers.a.slots=2                             | workers.a.tokenSecret
                     workers.a.slots=2,security.mode=fromSecret    | whether to use TLS
                     monitoring.podMonitor=true                    | monitoring.tokenSecret
+                    tier.secretName=keys                          | Set config.tier.url
+                    config.tier.url=bucket/prefix                 | url
                     monitoring.alerts=true                        | podMonitor
                     """)
     void typosAndHarmfulValuesAreRejected(String values, String message) throws Exception {
@@ -152,6 +154,19 @@ class ChartTest {
                         render("--set replicas=5,bootstrap=true,workers.a.tokenSecret=t")
                                 .requiredAt(template))
                 .isEqualTo(render("").at(template));
+    }
+
+    @Test
+    void onlyNodesGetTheKeysAndTheIdentityForTheTier() throws Exception {
+        JsonNode all =
+                render(
+                        "--set config.tier.url=s3://bucket,tier.secretName=keys,serviceAccountName=cloud,zones.enabled=true");
+        JsonNode pod = all.at("/StatefulSet hadron" + POD);
+        assertThat(pod.findValuesAsText("secretName")).contains("keys");
+        assertThat(pod.findValuesAsText("mountPath")).contains("/tier-credentials");
+        assertThat(pod.findValuesAsText("value")).contains("s3://bucket", "/tier-credentials");
+        assertThat(all.findValuesAsText("serviceAccountName")).containsExactly("cloud");
+        assertThat(all.findValue("subjects").findValuesAsText("name")).containsExactly("cloud");
     }
 
     @Test
