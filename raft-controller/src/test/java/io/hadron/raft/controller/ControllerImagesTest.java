@@ -4,7 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.cluster.AdvanceTier;
+import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.AllocateProducerIds;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.NodeProfile;
+import io.hadron.core.model.NodeVersions;
+import io.hadron.core.tier.TierRow;
 import io.hadron.raft.ControllerConfig.Timing;
 import io.hadron.raft.ControllerStartException;
 import io.hadron.storage.MetadataStoreException;
@@ -26,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies of a running controller's files, with damage. {@code -Dhadron.images=N} tries more. */
 @Tag("slow")
@@ -136,19 +142,40 @@ class ControllerImagesTest {
         return written;
     }
 
+    static List<MetadataCommand> guardsOfRecords() {
+        ControlGroupId firstPartition = new ControlGroupId(3);
+        return List.of(
+                Wishes.apply("r", Wishes.stream("s", 1)),
+                new AllocateProducerIds(1),
+                new AdvanceTier(
+                        List.of(
+                                new AdvanceTier.Step(
+                                        firstPartition, 1, null, TierRow.startingAt(0)))));
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void zerosInAnAcknowledgedEntryDoNotPassAsAPowerCut(boolean stream, @TempDir Path cut)
+    @MethodSource("guardsOfRecords")
+    void zerosInAnAcknowledgedEntryDoNotPassAsAPowerCut(MetadataCommand command, @TempDir Path cut)
             throws Exception {
         MemoryMetadataStore.Disk disk = new MemoryMetadataStore.Disk();
         try (RunningController node =
                 RunningController.start(
                         RunningController.config(dir, true, Timing.SINGLE_NODE),
                         new MemoryMetadataStore(disk))) {
-            node.run(Wishes.nodeStarted(1));
-            copy(dir, cut); // the log has zeros in the place of later entries
+            var profile =
+                    new NodeProfile(
+                            "localhost:7400",
+                            "",
+                            "",
+                            new TreeMap<>(),
+                            new NodeVersions("", FeatureLevel.NEWEST, 1));
             node.run(
-                    stream ? Wishes.apply("r", Wishes.stream("s", 1)) : new AllocateProducerIds(1));
+                    new MetadataCommand.NodeStarted(
+                            Wishes.CLUSTER, Wishes.NODE, profile, Wishes.STORE, 1, 1, 1));
+            node.run(new MetadataCommand.RaiseLevel(Wishes.CLUSTER, FeatureLevel.NEWEST, 1));
+            node.run(Wishes.apply("first", Wishes.stream("first", 1)));
+            copy(dir, cut); // the log has zeros in the place of later entries
+            node.run(command);
             disk.crash();
             assertThatThrownBy(() ->
                             RunningController.start(
