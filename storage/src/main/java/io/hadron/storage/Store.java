@@ -105,6 +105,28 @@ public interface Store extends AutoCloseable {
      */
     long retentionOffset(long group, RetentionPolicy policy, long notBeyond);
 
+    /**
+     * Returns the size of the batches from the one that holds an offset to the end of the log. It
+     * may be too large where key compaction has thinned the log.
+     */
+    default long bytesFrom(long group, long offset) {
+        LogBounds bounds = bounds(group);
+        long low = 0;
+        long high = bounds.sizeBytes();
+        if (offset <= bounds.lowMark()) {
+            return high;
+        }
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (retentionOffset(group, RetentionPolicy.bySize(middle), Long.MAX_VALUE) <= offset) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
     /** The number of submitted writes that are not complete yet. */
     default long queuedWrites() {
         return 0;

@@ -62,6 +62,26 @@ final class LogSearch {
         return OptionalLong.empty();
     }
 
+    /** See {@link io.hadron.storage.Store#bytesFrom}. */
+    long bytesFrom(StoredLog log, long offset) throws RocksDBException {
+        LogBounds bounds = log.bounds();
+        if (offset <= bounds.lowMark()) {
+            return bounds.sizeBytes();
+        }
+        if (offset >= bounds.end()) {
+            return 0;
+        }
+        try (LogCursor cursor = LogCursor.ofPositions(engine, log.group, offset, bounds.end())) {
+            if (!cursor.seek(offset)) {
+                return 0;
+            }
+            long before = cursor.position() - cursor.readHead();
+            return cursor.seekToLast()
+                    ? Math.min(cursor.position() - before, bounds.sizeBytes())
+                    : 0;
+        }
+    }
+
     /** See {@link io.hadron.storage.Store#retentionOffset}. */
     long retentionOffset(StoredLog log, RetentionPolicy policy, long notBeyond)
             throws RocksDBException {

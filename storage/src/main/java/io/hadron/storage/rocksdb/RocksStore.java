@@ -254,6 +254,14 @@ public final class RocksStore implements Store {
     }
 
     @Override
+    public long bytesFrom(long group, long offset) {
+        return using(() -> {
+            StoredLog log = logs.get(group);
+            return log == null ? 0 : search.bytesFrom(log, offset);
+        });
+    }
+
+    @Override
     public StoreIdentity identity() {
         return parts.identity();
     }
