@@ -121,6 +121,11 @@ public final class LogCleaning {
         passes++;
     }
 
+    /** Outdates all batches that were read before, since it is forgotten which were rolled back. */
+    public void outdateReads() {
+        passes++;
+    }
+
     int passes() {
         return passes;
     }

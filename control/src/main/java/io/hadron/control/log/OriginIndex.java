@@ -49,6 +49,14 @@ public final class OriginIndex {
 
     private long newestFrom;
 
+    /** The runs from this offset on stay although their batches have left the disk. */
+    private long keptFrom = Long.MAX_VALUE;
+
+    /** Null unless the tier knows other origins than this log. Only readers see them. */
+    private @Nullable Restored restored;
+
+    private record Restored(long end, Origins all) {}
+
     OriginIndex(long group, Shard shard) {
         this.group = group;
         this.shard = shard;
@@ -85,13 +93,36 @@ public final class OriginIndex {
     }
 
     Origins origins() {
-        return origins;
+        return restored == null ? origins : restored.all;
+    }
+
+    /** Keeps the origins of the records in the tier, from the first one on. */
+    public void keepFrom(long first) {
+        keptFrom = first;
+    }
+
+    /**
+     * Takes the origins of {@code [first, end)} from the tier. A log that has lost records lacks
+     * them.
+     */
+    public void restore(Origins tiered, long first, long end) {
+        if (!tiered.runs().isEmpty()
+                && !tiered.between(first, end).equals(origins().between(first, end))) {
+            List<Run> runs =
+                    new ArrayList<>(origins().below(tiered.runs().getFirst().offset()).runs());
+            runs.addAll(tiered.runs());
+            continueRestored(new Origins(runs), end);
+        }
+    }
+
+    private void continueRestored(Origins older, long end) {
+        restored = new Restored(end, older.continued(origins, end, Long.MAX_VALUE));
     }
 
     ByteString encoded(long from, long end) {
-        return from >= newestFrom
+        return from >= newestFrom && (restored == null || from >= restored.end)
                 ? newest
-                : ByteString.copyFrom(origins.between(from, end).encode());
+                : ByteString.copyFrom(origins().between(from, end).encode());
     }
 
     /** Whether this replica has led an own mark, or has got a lineage. */
@@ -177,7 +208,9 @@ public final class OriginIndex {
 
     /** Keeps a page of runs below the low mark, to judge old positions of readers and copies. */
     void trimmed(long lowMark) {
-        int dropped = (origins.below(lowMark).runs().size() / PAGE_RUNS - 1) * PAGE_RUNS;
+        int dropped =
+                (origins.below(Math.min(lowMark, keptFrom)).runs().size() / PAGE_RUNS - 1)
+                        * PAGE_RUNS;
         if (dropped > 0) {
             set(new Origins(origins.runs().subList(dropped, origins.runs().size())));
         }
@@ -185,6 +218,9 @@ public final class OriginIndex {
 
     private void set(Origins next) {
         origins = next;
+        if (restored != null) {
+            continueRestored(restored.all, restored.end);
+        }
         changed = true;
         newestFrom = next.runAt(Long.MAX_VALUE).offset();
         newest = ByteString.copyFrom(next.between(newestFrom, Long.MAX_VALUE).encode());

@@ -243,6 +243,11 @@ public final class ReplicaLog {
         listener.stopServing(machine.fence(), reason);
     }
 
+    /** Asks once for a new term with this node as its leader. */
+    public void renewTerm() {
+        services.reports().newTermNeeded(group, term(), node());
+    }
+
     /** Asks for another leader if this node is the designated one. */
     public void leaveToAnother() {
         boolean _ = givenUp.leaveToAnother();
@@ -329,7 +334,7 @@ public final class ReplicaLog {
         disk.close();
     }
 
-    /** The first offset that can be read. */
+    /** The first offset on this disk. */
     public long lowMark() {
         return disk.lowMark();
     }
@@ -361,7 +366,7 @@ public final class ReplicaLog {
         return machine.terms();
     }
 
-    /** The origins of all offsets from the low mark on, and of some before it. */
+    /** The origins of all offsets that are not deleted, and of some before them. */
     public Origins origins() {
         return disk.origins().origins();
     }

@@ -5,6 +5,7 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.stream.DiskQuotas;
 import io.hadron.control.stream.PartitionStart;
 import io.hadron.control.stream.StreamController;
+import io.hadron.control.tier.NodeTier;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.PartitionLimits;
@@ -38,6 +39,7 @@ public final class Partitions {
     private final LedSchedules schedules = new LedSchedules();
     private final DiskQuotas quotas = new DiskQuotas();
     private volatile boolean diskFull;
+    private volatile @Nullable NodeTier tier;
     private volatile PartitionStart.Sender starts = (_, _) -> {};
     private volatile LongConsumer demand = _ -> {};
     private volatile Runnable onClockJump = () -> {};
@@ -62,6 +64,16 @@ public final class Partitions {
         starts = sender;
     }
 
+    /** Gives the node a tier. Call it before the first partition opens. */
+    public void tierBy(NodeTier shared) {
+        tier = shared;
+    }
+
+    /** Returns null if the node has no {@code tier.url}. */
+    public @Nullable NodeTier tier() {
+        return tier;
+    }
+
     void onClockJump(Runnable action) {
         onClockJump = action;
     }
@@ -69,6 +81,7 @@ public final class Partitions {
     void add(StreamController controller) {
         controller.rest().wakeBy(demand);
         controller.start().sendBy(starts);
+        controller.tierBy(tier);
         byGroup.put(controller.log().group(), controller);
         bySlot.put(slot(controller), controller);
         controller.setDiskFull(diskFull);

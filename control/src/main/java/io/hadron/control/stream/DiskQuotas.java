@@ -119,6 +119,14 @@ public final class DiskQuotas {
                 .build();
     }
 
+    /** Whether the namespace of a stream uses nine tenths of its quota. */
+    boolean isNearlyFull(MetadataView view, QualifiedName stream) {
+        NamespaceInfo namespace = view.namespace(stream.namespace());
+        return namespace != null
+                && namespace.maxDisk() != null
+                && usedBytes(namespace.id()) >= namespace.maxDisk().bytes() / 10 * 9;
+    }
+
     private static boolean tracksWork(QualifiedName stream) {
         ObjectRef owner = Owned.owner(stream.namespace().value(), stream.name().value());
         return owner != null && owner.kind() != Kind.PLUGIN;

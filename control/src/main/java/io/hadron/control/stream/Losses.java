@@ -22,6 +22,10 @@ public final class Losses {
     private long term = -1;
 
     private boolean any;
+
+    /** Whether this term has begun at an offset that the tier has given to another batch. */
+    private boolean beganInTier;
+
     private List<LogLoss> ofReaders = List.of();
 
     Losses(StreamController partition) {
@@ -46,7 +50,45 @@ public final class Losses {
     /** Whether the partition has ever gone on without all its committed records. */
     public boolean any() {
         refresh();
-        return any || endsBelowStart();
+        return any || beganInTier || endsBelowStart();
+    }
+
+    /**
+     * Compares the log with the tier at the start of a term. A mirror copies lost records again.
+     */
+    void lead() {
+        ReplicaLog log = partition.log();
+        PartitionTier tier = partition.tier();
+        beganInTier =
+                tier != null
+                        && !log.isMirrorTerm()
+                        && log.terms().starts().getLast().offset() < tier.tierEnd();
+    }
+
+    /**
+     * Pads the log up to the end of the tier. The packs hide the start of this term from readers
+     * and copies, so new records wait for another term.
+     */
+    void coverTier() {
+        PartitionTier tier = partition.tier();
+        if (beganInTier && tier != null) {
+            LOG.warn(
+                    "{} has lost local records below offset {}; those that are not deleted are read from the tier",
+                    partition.place(),
+                    tier.tierEnd());
+            pad(tier.tierEnd());
+            renewTerm(partition.log().term(), tier);
+        }
+    }
+
+    private void renewTerm(long padded, PartitionTier tier) {
+        ReplicaLog log = partition.log();
+        if (partition.isServing() && log.term() == padded) {
+            if (log.committedEnd() >= tier.tierEnd()) {
+                log.renewTerm();
+            }
+            partition.shard().schedule(tier.times().pauseMs(), () -> renewTerm(padded, tier));
+        }
     }
 
     /** Proves a loss that no node has reported. New records below the start would be hidden. */
@@ -65,7 +107,8 @@ public final class Losses {
     boolean holdsRecords() {
         PartitionListener readers = partition.watchers().listener();
         return any()
-                && (endsBelowStart()
+                && (beganInTier
+                        || endsBelowStart()
                         || partition.transactions().appliedEnd() > partition.log().committedEnd()
                         || (ofReaders() > 0
                                 && (readers == null
@@ -75,6 +118,7 @@ public final class Losses {
     /** Whether a term start or a gap has taken the place of a batch that a copied table names. */
     boolean hasLost(long offset) {
         return any()
+                && !partition.isTiered(offset)
                 && (partition.log().terms().startsWithin(offset, offset + 1) > 0
                         || (!partition.intents().isDropped(offset)
                                 && partition.intents().nextUnhidden(offset) > offset));
@@ -94,6 +138,11 @@ public final class Losses {
                 partition.place(),
                 log.terms().beforeStarts(log.endOffset()),
                 end - 1);
+        pad(end);
+    }
+
+    private void pad(long end) {
+        ReplicaLog log = partition.log();
         while (log.endOffset() < end) {
             partition
                     .transactions()

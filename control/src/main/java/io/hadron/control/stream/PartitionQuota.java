@@ -17,6 +17,10 @@ record PartitionQuota(StreamController partition, DiskQuotas quotas) {
         return quotas.refusal(partition.post().metadata(), partition.place().name(), finishes);
     }
 
+    boolean isNearlyFull() {
+        return quotas.isNearlyFull(partition.post().metadata(), partition.place().name());
+    }
+
     void appended(int bytes) {
         quotas.appended(partition.post().metadata(), partition.place().name(), bytes);
     }

@@ -99,10 +99,12 @@ public final class PartitionRest {
 
     /** Returns true if this replica leads, all replicas hold its log, and nothing waits for it. */
     public boolean isQuiet() {
+        PartitionTier tier = partition.tier();
         return partition.isServing()
                 && partition.heldByAll() == partition.log().endOffset()
                 && !partition.watchers().hasReaders()
                 && partition.intents().transactions().isEmpty()
+                && (tier == null || tier.isQuiet())
                 && !hasTombstones();
     }
 

@@ -147,7 +147,7 @@ public final class PartitionStart {
     void trim() {
         ReplicaLog log = partition.log();
         long start = offset();
-        if (start <= log.lowMark()) {
+        if (start <= partition.firstBatchOffset()) {
             return;
         }
         if (start == log.committedEnd()) {

@@ -2,15 +2,19 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.planner.SystemStreams;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.partition.Intent;
 import io.hadron.storage.RetentionPolicy;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreClosedException;
+import java.time.Duration;
 import java.util.SortedMap;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes old batches of a partition. Replicas copy whole batches, so the low mark is always the
@@ -28,18 +32,45 @@ final class PartitionTrims {
         this.services = services;
     }
 
+    RetentionPolicy policy(@Nullable DataSize size, @Nullable Duration time) {
+        return new RetentionPolicy(
+                size == null ? Long.MAX_VALUE : size.bytes(),
+                time == null ? Long.MIN_VALUE : services.clock().keptFrom(time.toMillis()),
+                wrongAfterMs());
+    }
+
+    long wrongAfterMs() {
+        return services.clock().wallMs() + WRONG_AHEAD_MS;
+    }
+
+    /** Returns the tier if records may be deleted only through its row. */
+    private @Nullable PartitionTier holder() {
+        PartitionTier tier = partition.tier();
+        return tier != null && tier.holdsTrims() ? tier : null;
+    }
+
+    /** The regular check of the leader, or of the stand-in of a dormant partition. */
+    void enforce() {
+        PartitionTier tier = partition.tier();
+        if (partition.isServing()) {
+            trimTo(Math.max(partition.intents().forgottenEnd(), partition.firstBatchOffset()));
+            partition.start().trim();
+        } else if (!partition.rest().isStandIn()) {
+            return;
+        }
+        if (tier != null && tier.holdsTrims()) {
+            tier.enforce();
+        } else {
+            enforce(partition.spec().retention());
+        }
+    }
+
     /** Deletes the batches that exceed the stream's retention. */
-    void enforce(Retention retention) {
+    private void enforce(Retention retention) {
         if (retention.time() == null && retention.size() == null) {
             return;
         }
-        RetentionPolicy policy =
-                new RetentionPolicy(
-                        retention.size() == null ? Long.MAX_VALUE : retention.size().bytes(),
-                        retention.time() == null
-                                ? Long.MIN_VALUE
-                                : services.clock().keptFrom(retention.time().toMillis()),
-                        services.clock().wallMs() + WRONG_AHEAD_MS);
+        RetentionPolicy policy = policy(retention.size(), retention.time());
         ReplicaLog log = partition.log();
         Store store = partition.shard().store();
         long committed = log.committedEnd();
@@ -58,43 +89,69 @@ final class PartitionTrims {
     /**
      * Deletes the committed batches that lie entirely below an offset.
      *
-     * @param then receives the new first offset on the shard
+     * @param reply receives the new first offset on the shard
      */
-    void before(long offset, Consumer<Long> then) {
-        ReplicaLog log = partition.log();
-        if (offset >= log.committedEnd()) {
-            trimAsLeader(log.committedEnd());
-            then.accept(partition.firstBatchOffset());
-        } else if (offset <= partition.firstBatchOffset()) {
-            then.accept(partition.firstBatchOffset());
+    void before(long offset, Reply<Long> reply) {
+        if (offset >= partition.log().committedEnd() || offset <= partition.localFirst()) {
+            delete(offset, reply);
+            return;
+        }
+        boolean _ =
+                partition.read(
+                        offset,
+                        1,
+                        result -> {
+                            PartitionTier tier = holder();
+                            if (result instanceof ReadResult.Batches found
+                                    && !found.batches().isEmpty()) {
+                                long mark = found.batches().getFirst().baseOffset();
+                                found.batches().forEach(batch -> batch.payload().release());
+                                delete(mark, reply);
+                            } else if (tier != null && offset <= tier.tierEnd()) {
+                                delete(offset, reply);
+                            } else {
+                                reply.answer(partition.firstBatchOffset());
+                            }
+                        });
+    }
+
+    private void delete(long mark, Reply<Long> reply) {
+        PartitionTier tier = holder();
+        TierTerm term = tier == null ? null : tier.term();
+        if (tier == null) {
+            if (mark > partition.log().lowMark() || mark >= partition.log().committedEnd()) {
+                trimAsLeader(mark);
+            }
+            reply.answer(partition.firstBatchOffset());
+        } else if (term != null) {
+            term.deletions().before(allowed(mark), reply);
         } else {
-            boolean _ =
-                    partition.read(
-                            offset,
-                            1,
-                            result -> {
-                                if (result instanceof ReadResult.Batches found
-                                        && !found.batches().isEmpty()) {
-                                    long mark = found.batches().getFirst().baseOffset();
-                                    found.batches().forEach(batch -> batch.payload().release());
-                                    trimAsLeader(mark);
-                                }
-                                then.accept(partition.firstBatchOffset());
-                            });
+            reply.fail(
+                    partition.isServing()
+                            ? Failures.tierWait(partition.place(), PartitionTier.NO_URL)
+                            : partition.notServing());
         }
     }
 
     private void retain(long from) {
+        if (holder() != null) {
+            return; // tiering has begun during the search
+        }
         if (partition.rest().isStandIn()
                 && partition.visible().beforeStarts(from) > partition.log().lowMark()) {
             partition.rest().wake();
         }
         if (partition.isServing() && partition.place().name().equals(SystemStreams.EVENTS)) {
             // The last record tells the next leader where to continue.
-            before(Math.min(from, partition.lastRecordOffset()), _ -> {});
+            partition.trim(Math.min(from, partition.lastRecordOffset()), _ -> {});
             return;
         }
         trimAsLeader(from);
+        obstruct(from);
+    }
+
+    /** Asks to roll back the transactions that keep expired batches below an offset. */
+    void obstruct(long from) {
         PartitionParticipant participant = partition.participantOrNull();
         if (participant != null) {
             participant.obstructed(from);
@@ -102,25 +159,39 @@ final class PartitionTrims {
     }
 
     /** Raises the low mark if this replica leads. The offset must be the start of a batch. */
-    private void trimAsLeader(long newLowMark) {
+    void trimAsLeader(long newLowMark) {
         if (partition.isServing()) {
-            SortedMap<Long, Intent> open = partition.intents().open();
-            long mark = open.isEmpty() ? newLowMark : Math.min(newLowMark, open.firstKey());
-            // A Kafka consumer with all records stands before these term starts, and must stay in
-            // range.
-            boolean topic = !partition.place().name().namespace().equals(NamespaceName.SYSTEM);
-            trimTo(topic ? partition.visible().beforeStarts(mark) : mark);
+            PartitionTier tier = holder();
+            trimTo(allowed(tier == null ? newLowMark : Math.min(newLowMark, tier.tierEnd())));
             partition.watchers().wake();
         }
     }
 
+    /** Lowers a mark to the end of the batches that may leave the disk. */
+    long allowed(long wanted) {
+        SortedMap<Long, Intent> open = partition.intents().open();
+        long mark = Math.min(wanted, partition.log().committedEnd());
+        mark = open.isEmpty() ? mark : Math.min(mark, open.firstKey());
+        // A Kafka consumer with all records stands before these term starts, and must stay in
+        // range.
+        boolean topic = !partition.place().name().namespace().equals(NamespaceName.SYSTEM);
+        return topic ? partition.visible().beforeStarts(mark) : mark;
+    }
+
+    /** Trims to a mark that a leader has chosen. A follower needs no row for that. */
     void trimTo(long newLowMark) {
         ReplicaLog log = partition.log();
         PartitionTables tables = partition.tables();
         if (newLowMark > log.lowMark()) {
             tables.checkpoint(); // batches below the low mark cannot be replayed
+            PartitionTier tier = holder();
+            log.originIndex().keepFrom(tier == null ? Long.MAX_VALUE : tier.row().first());
+            long forgotten = partition.intents().forgottenEnd();
             log.trim(Math.min(Math.min(newLowMark, tables.neededFrom()), log.committedEnd()));
             partition.intents().trimmed(log.lowMark());
+            if (tier != null && partition.intents().forgottenEnd() > forgotten) {
+                log.cleaning().outdateReads();
+            }
         }
     }
 }

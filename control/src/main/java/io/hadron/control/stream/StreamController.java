@@ -1,13 +1,13 @@
 package io.hadron.control.stream;
 
-import io.hadron.control.log.LogListener;
-import io.hadron.control.log.LogRead;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
+import io.hadron.control.tier.NodeTier;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.Intent;
@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shard thread only, except for methods documented otherwise.
  */
-public final class StreamController implements LogListener {
+public final class StreamController {
 
     private final PartitionPlace place;
     private final StreamServices services;
     private final Shard shard;
     private final PartitionMachine machine;
-    private long onAll;
+    private final PartitionEvents events;
     private final ServingState serving;
     private final CommitWatchers watchers = new CommitWatchers(this);
     private final Losses losses = new Losses(this);
@@ -50,6 +50,8 @@ public final class StreamController implements LogListener {
 
     private volatile StreamSpec spec;
     private @Nullable PartitionQuota quota;
+    private @Nullable NodeTier nodeTier;
+    private @Nullable PartitionTier tier;
 
     /** Opens the partition from disk. It serves once its term is established. */
     public StreamController(
@@ -69,9 +71,10 @@ public final class StreamController implements LogListener {
         this.awaitingTerm =
                 new BatchesAwaitingTerm(
                         services.awaitingTermBudget(), shard, serving::isComing, this::admit);
+        this.events = new PartitionEvents(this, machine, serving, admission, awaitingTerm);
         StoredState state = StoredState.atOpening(shard.store(), group);
         long applied = ProducerState.appliedIfReadable(state);
-        this.log = new ReplicaLog(group, true, applied, state, shard, services.logs(), this);
+        this.log = new ReplicaLog(group, true, applied, state, shard, services.logs(), events);
         this.heap = new PartitionHeap(this, machine, services.logs().reader().heap());
         this.tables = new PartitionTables(this, machine, state, services);
         heap.count();
@@ -79,6 +82,35 @@ public final class StreamController implements LogListener {
 
     public void configure(StreamSpec changed) {
         spec = changed;
+        findTier();
+        checkTier();
+    }
+
+    /** Sets the node's tier before the first term; null = the node has none. */
+    public void tierBy(@Nullable NodeTier shared) {
+        nodeTier = shared;
+        findTier();
+    }
+
+    void findTier() {
+        if (tier == null
+                && (spec.retention().isTiered() || PartitionTier.storedRow(this) != null)) {
+            tier = new PartitionTier(this, nodeTier, services.logs().diskReads());
+            if (isServing()) {
+                tier.lead();
+            }
+        }
+    }
+
+    void checkTier() {
+        if (tier != null && isServing()) {
+            tier.checks().soon();
+        }
+    }
+
+    /** Returns null if the stream has never had {@code retention.local}. */
+    public @Nullable PartitionTier tier() {
+        return tier;
     }
 
     /** The maximum size of a record in this stream, in bytes. Thread-safe. */
@@ -131,7 +163,17 @@ public final class StreamController implements LogListener {
 
     /** The batches below this offset are deleted. It is always the start of a batch. */
     public long firstBatchOffset() {
-        return log.lowMark();
+        return tier == null ? log.lowMark() : tier.first();
+    }
+
+    /** The first offset that is served from this disk. */
+    public long localFirst() {
+        return tier == null ? log.lowMark() : tier.localFirst();
+    }
+
+    /** Whether an offset is served from the tier. */
+    public boolean isTiered(long offset) {
+        return tier != null && offset < tier.localFirst() && offset >= tier.first();
     }
 
     public Losses losses() {
@@ -158,6 +200,7 @@ public final class StreamController implements LogListener {
     /** Reports that the disk became full, or has enough space again. */
     public void setDiskFull(boolean full) {
         machine.setDiskFull(full);
+        checkTier();
     }
 
     /** Holds the partition to the disk quota of its namespace. */
@@ -197,6 +240,14 @@ public final class StreamController implements LogListener {
 
     @Nullable PartitionParticipant participantOrNull() {
         return participant;
+    }
+
+    void stopParticipant() {
+        PartitionParticipant ended = participant;
+        if (ended != null) {
+            ended.stop();
+            participant = null;
+        }
     }
 
     void decided(Intent intent) {
@@ -239,88 +290,6 @@ public final class StreamController implements LogListener {
         return services.post();
     }
 
-    // ------------------------------------------------------------------ log notifications
-
-    @Override
-    public void startServing(long term) {
-        onAll = 0;
-        start.lead();
-        machine.startServing(log.endOffset(), services.clock().millis());
-        serving.start(log.committedEnd());
-        // Tables that were copied from another replica may be ahead of the log that survived.
-        shard.atTurnEnd(() -> {
-            if (isServing()) {
-                losses.cover(Math.max(machine.appliedEnd(), start.committed()));
-            }
-            awaitingTerm.drain();
-        });
-        if (!intents().transactions().isEmpty()) {
-            participant().resume();
-        }
-        watchers.wake();
-    }
-
-    @Override
-    public void durable(long end) {
-        admission.durable(end);
-    }
-
-    @Override
-    public void committed(long end) {
-        tables.committed(end);
-        heap.count();
-        if (isServing()) {
-            admission.committed(end);
-            watchers.wake();
-        }
-    }
-
-    @Override
-    public void durableOnAll(long end) {
-        onAll = end;
-        admission.durableOnAll(end);
-    }
-
-    // ------------------------------------------------------------------ notifications on followers
-
-    @Override
-    public void replicated(StoredBatch batch) {
-        tables.replicated(batch);
-    }
-
-    @Override
-    public void cut(long newEnd) {
-        tables.cut(newEnd);
-    }
-
-    @Override
-    public void leaderTrimmed(long lowMark) {
-        trims.trimTo(lowMark);
-    }
-
-    @Override
-    public void replaced(StoredState state) {
-        tables.replaced(state);
-        heap.count();
-    }
-
-    // ------------------------------------------------------------------ the end of a term
-
-    @Override
-    public void stopServing(long term, StopReason reason) {
-        serving.stop(reason);
-        machine.stopServing();
-        PartitionParticipant ended = participant;
-        if (ended != null) {
-            ended.stop();
-            participant = null;
-        }
-        watchers.stopListener();
-        awaitingTerm.drain();
-        admission.endTerm();
-        watchers.failReaders(notServing());
-    }
-
     /** The readers and the listener that wait for commits. */
     CommitWatchers watchers() {
         return watchers;
@@ -333,21 +302,22 @@ public final class StreamController implements LogListener {
         return read(from, log.committedEnd(), maxBytes, then);
     }
 
+    /** As above. Downloads from the tier count toward the team's share. */
+    public boolean read(long from, int maxBytes, Team team, Consumer<ReadResult> then) {
+        return read(from, log.committedEnd(), maxBytes, team, then);
+    }
+
     boolean read(long from, long end, int maxBytes, Consumer<ReadResult> then) {
+        return read(from, end, maxBytes, Team.UNLIMITED, then);
+    }
+
+    boolean read(long from, long end, int maxBytes, Team team, Consumer<ReadResult> then) {
         shard.checkThread();
-        return services.logs()
-                .reader()
-                .read(log, from, end, maxBytes, found -> then.accept(resultOf(found)));
+        return new PartitionRead(this, from, end, maxBytes, team, then)
+                .start(services.logs().reader());
     }
 
-    private static ReadResult resultOf(LogRead found) {
-        return switch (found) {
-            case LogRead.BelowLowMark below -> new ReadResult.Deleted(below.lowMark());
-            case ReadResult result -> result;
-        };
-    }
-
-    /** The origin of an offset from the low mark on; 0 = its term began below feature level 14. */
+    /** The origin of an offset that is not deleted; 0 = its term began below feature level 14. */
     public long originAt(long offset) {
         return log.origins().at(offset);
     }
@@ -368,11 +338,24 @@ public final class StreamController implements LogListener {
      * @param then receives the offset on the shard; the committed end if there is no such record
      */
     public void offsetForTime(long timeMs, Consumer<Long> then) {
-        TimeSearch.start(
-                log,
-                services.logs().diskReads(),
+        offsetForTime(
                 timeMs,
-                found -> then.accept(Math.max(found, start.offset())));
+                Team.UNLIMITED,
+                Reply.of(
+                        then,
+                        _ ->
+                                shard.schedule(
+                                        200,
+                                        () -> {
+                                            if (isServing()) {
+                                                offsetForTime(timeMs, then);
+                                            }
+                                        })));
+    }
+
+    /** As above, but fails if the tier does not answer in time, or is damaged. */
+    public void offsetForTime(long timeMs, Team team, Reply<Long> reply) {
+        new OffsetForTime(this, services.logs().diskReads(), timeMs, team, reply).from(0);
     }
 
     // ------------------------------------------------------------------ retention
@@ -388,13 +371,7 @@ public final class StreamController implements LogListener {
         }
         tables.tidy();
         heap.count();
-        if (isServing()) {
-            trims.trimTo(intents().floor());
-            start.trim();
-            trims.enforce(spec.retention());
-        } else if (rest.isStandIn()) {
-            trims.enforce(spec.retention());
-        }
+        trims.enforce();
     }
 
     /**
@@ -403,8 +380,21 @@ public final class StreamController implements LogListener {
      * @param then receives the new first offset on the shard
      */
     public void trim(long before, Consumer<Long> then) {
+        trim(before, Reply.of(then, _ -> then.accept(firstBatchOffset())));
+    }
+
+    /** As above. A tiered partition answers after the commit of its row, or fails. */
+    public void trim(long before, Reply<Long> reply) {
         shard.checkThread();
-        trims.before(before, then);
+        trims.before(before, reply);
+    }
+
+    PartitionTrims trims() {
+        return trims;
+    }
+
+    boolean isClosed() {
+        return serving.isClosed();
     }
 
     /**
@@ -469,7 +459,7 @@ public final class StreamController implements LogListener {
      * the low mark. Valid only while serving. Shard thread only.
      */
     public long heldByAll() {
-        return Math.max(onAll, log.lowMark());
+        return Math.max(events.onAll(), log.lowMark());
     }
 
     /** Why the partition has stopped on this node until an operator acts, or null. Thread-safe. */

@@ -2,9 +2,7 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
-import io.hadron.proto.batch.BatchCodec;
-import io.hadron.proto.batch.BatchFormatException;
-import io.hadron.proto.batch.BatchReader;
+import io.hadron.control.tier.TimeInBatch;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.Store;
@@ -21,9 +19,6 @@ import java.util.function.Consumer;
  */
 final class TimeSearch {
     private static final int USUAL_READ = 256 << 10;
-
-    /** Larger batches hold few records, so starting at their first record costs little. */
-    private static final int LARGEST_BATCH = 16 << 20;
 
     /**
      * After this many bytes the search ends early. Starting too early repeats records but loses
@@ -75,11 +70,9 @@ final class TimeSearch {
             BatchView batch = new BatchView();
             for (int next = 0; next < bytes.limit(); next += batch.sizeBytes()) {
                 batch.wrap(bytes, next);
-                if (!batch.isControl() && batch.maxTimestamp() >= timeMs) {
-                    long found = within(batch, at);
-                    if (found < batch.nextOffset()) {
-                        return found;
-                    }
+                long found = TimeInBatch.find(batch, at, timeMs);
+                if (found < batch.nextOffset()) {
+                    return found;
                 }
                 at = batch.nextOffset();
             }
@@ -92,35 +85,12 @@ final class TimeSearch {
     private boolean read(long at, long end) {
         bytes.clear();
         ReadOutcome outcome = store.read(group, at, end, bytes);
-        if (outcome instanceof ReadOutcome.TooSmall more && more.neededBytes() <= LARGEST_BATCH) {
+        if (outcome instanceof ReadOutcome.TooSmall more
+                && more.neededBytes() <= TimeInBatch.LARGEST_BATCH) {
             bytes = ByteBuffer.allocate(more.neededBytes());
             outcome = store.read(group, at, end, bytes);
         }
         bytes.flip();
         return outcome instanceof ReadOutcome.Batches;
-    }
-
-    /** Returns the batch's end if key compaction has removed the records that were young enough. */
-    private long within(BatchView batch, long from) {
-        if (batch.recordCount() == 0) {
-            return batch.nextOffset();
-        }
-        // Records without a timestamp count by their arrival.
-        if (batch.lastOffsetDelta() == 0 || batch.isLogAppendTime() || batch.baseTimestamp() < 0) {
-            return from;
-        }
-        try (BatchCodec codec = new BatchCodec()) {
-            BatchReader records = new BatchReader(codec, Integer.MAX_VALUE);
-            records.open(batch, from, Long.MAX_VALUE);
-            while (records.next()) {
-                if (records.record().timestamp() >= timeMs) {
-                    return records.record().offset();
-                }
-            }
-            return batch.nextOffset();
-        } catch (BatchFormatException damaged) {
-            // A reader of this batch gets the error.
-            return from;
-        }
     }
 }

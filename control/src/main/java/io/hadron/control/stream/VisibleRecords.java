@@ -3,12 +3,14 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.ControlBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -33,9 +35,36 @@ public record VisibleRecords(StreamController partition) {
 
     /**
      * Counts the offsets from this one on that will never hold a record for readers. Within the
-     * compacted part it may count too few: only the total of its records is known.
+     * compacted part it may count too few: only the total of its records is known. It counts none
+     * in the tier.
      */
     public long hiddenFrom(long offset) {
+        return hiddenOnDisk(
+                partition.tier() == null ? offset : Math.max(offset, partition.localFirst()));
+    }
+
+    /** Counts in the tier too. The result is empty if the tier does not answer in time. */
+    public void hiddenFrom(long offset, Consumer<OptionalLong> then) {
+        PartitionTier tier = partition.tier();
+        if (tier != null && partition.isTiered(offset)) {
+            tier.reads().hiddenFrom(offset, then);
+        } else {
+            then.accept(OptionalLong.of(hiddenFrom(offset)));
+        }
+    }
+
+    /**
+     * Counts in the tier too, but never waits. An empty result starts the download for a later
+     * call.
+     */
+    public OptionalLong knownHiddenFrom(long offset) {
+        PartitionTier tier = partition.tier();
+        return tier != null && partition.isTiered(offset)
+                ? tier.reads().knownHiddenFrom(offset)
+                : OptionalLong.of(hiddenFrom(offset));
+    }
+
+    private long hiddenOnDisk(long offset) {
         long clean = cleanMark();
         if (offset >= clean) {
             return markedFrom(offset);
@@ -61,7 +90,10 @@ public record VisibleRecords(StreamController partition) {
 
     /** Whether the log may hold wide gaps and thinned batches. */
     public boolean isSparse() {
-        return partition.spec().isEverCompacted() || mayHaveLost();
+        PartitionTier tier = partition.tier();
+        return partition.spec().isEverCompacted()
+                || mayHaveLost()
+                || (tier != null && tier.holdsTrims());
     }
 
     /** Whether a loss or the end of a copy may have cut the log, or its readers' progress. */
@@ -76,7 +108,9 @@ public record VisibleRecords(StreamController partition) {
         while (copy != null && offset > 0 && copy.starts().contains(offset - 1)) {
             offset--;
         }
-        return offset;
+        // The tier has records at the offsets of term starts that followed a loss.
+        PartitionTier tier = partition.tier();
+        return tier == null ? offset : Math.max(offset, Math.min(end, tier.paddedEnd()));
     }
 
     /** Counts the committed term starts from an offset on, those of a source included. */
@@ -110,10 +144,15 @@ public record VisibleRecords(StreamController partition) {
 
     /** Reads up to the next undecided record, and replaces dropped and emptied batches by gaps. */
     void read(long from, int maxBytes, Consumer<ReadResult> then) {
+        read(from, maxBytes, Team.UNLIMITED, then);
+    }
+
+    void read(long from, int maxBytes, Team team, Consumer<ReadResult> then) {
         partition.read(
                 from,
                 readableEnd(from),
                 maxBytes,
+                team,
                 result ->
                         then.accept(
                                 result instanceof ReadResult.Batches found && partition.isServing()

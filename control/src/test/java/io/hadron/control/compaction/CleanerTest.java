@@ -258,7 +258,7 @@ class CleanerTest {
             }
             // The step reads the log before the trim, and its write comes after the trim.
             Objects.requireNonNullElse(node.steps.poll(), (Runnable) () -> {}).run();
-            node.partition.leaderTrimmed(first + 1);
+            node.partition.log().trim(first + 1);
             node.cleans = true;
             trio.pass(LONG);
             assertAllHold(first + 3 + " a=4");

@@ -90,6 +90,29 @@ public final class PagedBits {
         };
     }
 
+    /**
+     * Returns the number up to which a {@link #copy} from {@code from} on takes this many pages at
+     * most.
+     */
+    public long endOfPages(long from, int count) {
+        return pages.tailMap(from >> SHIFT).keySet().stream()
+                .skip(count)
+                .findFirst()
+                .map(key -> key << SHIFT)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns a test for the present numbers in {@code [from, to)}, which any thread may use. */
+    public LongPredicate copy(long from, long to) {
+        SortedMap<Long, BitSet> copies = new TreeMap<>();
+        pages.subMap(from >> SHIFT, (to >> SHIFT) + 1)
+                .forEach((key, page) -> copies.put(key, (BitSet) bits(key, page).clone()));
+        return number -> {
+            BitSet bits = copies.get(number >> SHIFT);
+            return bits != null && bits.get(within(number >> SHIFT, number));
+        };
+    }
+
     /** Returns the lowest number from {@code from} on that is not in the set. */
     public long nextAbsent(long from) {
         long at = from;

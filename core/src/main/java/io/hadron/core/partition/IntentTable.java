@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ public final class IntentTable {
     /** The key of {@link #kafkaStart()} in the same table. */
     private static final long KAFKA_START = -2;
 
+    /** Bounds a copy of the dropped offsets to 256 KiB. */
+    private static final int COPIED_PAGES = 128;
+
     private final StateTable stored;
     private final PagedBits dropped;
     private final PagedBits markers;
@@ -45,6 +49,12 @@ public final class IntentTable {
     private boolean floorChanged;
     private long kafkaStart;
     private boolean kafkaStartChanged;
+    private @Nullable Tiered tiered;
+
+    private record Tiered(long first, long paddedEnd) {}
+
+    /** A copy of the dropped offsets below {@code end}, for other threads. */
+    public record Drops(long end, LongPredicate contains) {}
 
     /** Creates a table whose stored state covers the log below {@code storedEnd}. */
     public IntentTable(StateTable stored, PagedBits dropped, PagedBits markers, long storedEnd) {
@@ -212,10 +222,40 @@ public final class IntentTable {
 
     /**
      * The fate of batches below this offset is forgotten, so they must not be served. It is above
-     * the low mark only if this table was copied from a replica that had trimmed further.
+     * the low mark only if this table was copied from a replica that had trimmed further. It never
+     * hides batches in the tier.
      */
     public long floor() {
+        return tiered == null ? floor : Math.min(floor, tiered.first);
+    }
+
+    /** The local batches below this offset must not be served, with or without a tier. */
+    public long forgottenEnd() {
         return floor;
+    }
+
+    /**
+     * Notes that the tier serves the batches that this replica lacks. It has gaps for dropped ones.
+     *
+     * @param first the first offset that is not deleted
+     * @param paddedEnd below it this table describes a log that has lost records
+     */
+    public void tiered(long first, long paddedEnd) {
+        tiered = new Tiered(first, paddedEnd);
+    }
+
+    public void untiered() {
+        tiered = null;
+    }
+
+    private long paddedEnd() {
+        return tiered == null ? 0 : tiered.paddedEnd;
+    }
+
+    /** Copies the dropped offsets of a range, or of its beginning if they are many. */
+    public Drops dropsBetween(long from, long to) {
+        long end = Math.min(to, dropped.endOfPages(from, COPIED_PAGES));
+        return new Drops(end, dropped.copy(from, end));
     }
 
     /** Returns the undecided intent that contains the offset, or else the next one, or null. */
@@ -243,7 +283,7 @@ public final class IntentTable {
     }
 
     public boolean isDropped(long offset) {
-        return offset < floor || dropped.contains(offset);
+        return offset < floor() || (offset >= paddedEnd() && dropped.contains(offset));
     }
 
     /** Counts the markers and the dropped records from this offset on. */
@@ -255,6 +295,9 @@ public final class IntentTable {
      * Returns the first offset from this one on that holds neither a marker nor a dropped record.
      */
     public long nextUnhidden(long offset) {
+        if (offset < paddedEnd()) {
+            return offset;
+        }
         long at = markers.nextAbsent(offset);
         while (dropped.contains(at)) {
             at = markers.nextAbsent(dropped.nextAbsent(at));

@@ -1,0 +1,203 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.session.Reply;
+import io.hadron.control.tier.NodeTier;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.tier.PackName;
+import io.hadron.core.tier.RowRules;
+import io.hadron.core.tier.TierProblem;
+import io.hadron.core.tier.TierRow;
+import io.hadron.core.tier.TierSettings;
+import io.hadron.core.tier.TierStatus;
+import io.hadron.core.tier.TieredLog;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tier as one replica sees it. It exists only if the stream has {@code retention.local}, or the
+ * partition has a row. Shard thread only.
+ */
+public final class PartitionTier {
+    static final String NO_URL = "this node has no tier.url; set it, and start the node again";
+
+    private final StreamController partition;
+    private final @Nullable NodeTier node;
+    private final TierReads reads;
+    private final TierChecks checks;
+
+    /** Exists while this replica serves, on a node with a tier. */
+    private @Nullable TierTerm term;
+
+    PartitionTier(StreamController partition, @Nullable NodeTier node, Executor diskReads) {
+        this.partition = partition;
+        this.node = node;
+        this.reads = new TierReads(partition, this);
+        this.checks = new TierChecks(partition, this, diskReads);
+    }
+
+    static @Nullable ControlGroup groupOf(StreamController partition) {
+        return partition
+                .post()
+                .metadata()
+                .controlGroup(new ControlGroupId(partition.log().group()));
+    }
+
+    static @Nullable TierRow storedRow(StreamController partition) {
+        ControlGroup group = groupOf(partition);
+        return group == null ? null : group.tier();
+    }
+
+    /** A term begins after the rows of all earlier terms, so this node's metadata have them. */
+    void lead() {
+        ControlGroup group = groupOf(partition);
+        if (node != null && group != null) {
+            term = new TierTerm(partition, this, node, group);
+        }
+        rowChanged();
+    }
+
+    void stop() {
+        if (term != null) {
+            term.stop();
+            term = null;
+        }
+    }
+
+    void rowChanged() {
+        if (RowRules.isOpen(row())) {
+            partition.intents().tiered(row().first(), paddedEnd());
+        } else {
+            partition.intents().untiered();
+        }
+        partition.watchers().wake();
+        checks.soon();
+    }
+
+    /** The regular check of retention. */
+    void enforce() {
+        checks.now();
+        reads.probe();
+    }
+
+    /** The committed row. Only a leader is sure to know the newest one. */
+    TierRow row() {
+        return term != null
+                ? term.rows().committed()
+                : Objects.requireNonNullElse(storedRow(partition), RowRules.NONE);
+    }
+
+    /** The row with the changes that wait for their commit. */
+    TierRow wantedRow() {
+        return term == null ? row() : term.rows().wanted();
+    }
+
+    /** Whether records may be deleted only through the row. */
+    boolean holdsTrims() {
+        return partition.spec().retention().isTiered()
+                || RowRules.isOpen(row())
+                || (term != null && !term.rows().isIdle());
+    }
+
+    long first() {
+        TierRow row = row();
+        long first =
+                RowRules.isOpen(row)
+                        ? row.first()
+                        : Math.max(row.first(), partition.log().lowMark());
+        return Math.min(first, partition.log().committedEnd());
+    }
+
+    long localFirst() {
+        return RowRules.isOpen(row())
+                ? Math.max(Math.max(diskFirst(), paddedEnd()), first())
+                : first();
+    }
+
+    /** The first local batch of which this replica knows whether it was rolled back. */
+    long diskFirst() {
+        return Math.max(partition.log().lowMark(), partition.intents().forgottenEnd());
+    }
+
+    long paddedEnd() {
+        TierRow row = row();
+        return RowRules.paddedEnd(row, partition.log().terms().termAt(row.tierEnd() - 1));
+    }
+
+    /** The committed end of the packs. */
+    public long tierEnd() {
+        return row().tierEnd();
+    }
+
+    /** Whether nothing is under way that needs a leader. */
+    boolean isQuiet() {
+        return term == null || term.isIdle();
+    }
+
+    /** Never waits, and makes no request. */
+    public TierStatus status() {
+        TierRow row = row();
+        long first = partition.firstOffset();
+        long end = partition.log().committedEnd();
+        long localBytes = partition.shard().store().bounds(partition.log().group()).sizeBytes();
+        return new TierStatus(
+                first,
+                Math.max(first, Math.min(localFirst(), end)),
+                Math.max(first, row.tierEnd()),
+                end,
+                row.bytes(),
+                localBytes,
+                checks.pendingBytes(localBytes),
+                problem(),
+                checks.isSettled(localBytes));
+    }
+
+    private @Nullable TierProblem problem() {
+        if (node == null) {
+            return holdsTrims() ? TierProblem.unreachable(NO_URL) : null;
+        }
+        return TierProblem.worse(reads.problem(), term == null ? null : term.problem());
+    }
+
+    /**
+     * Answers with the first offset from this one on in a piece with delays, or else with an offset
+     * from which the search goes on.
+     */
+    public void nextWithDelays(long from, Reply<Long> reply) {
+        reads.nextWithDelays(from, reply);
+    }
+
+    /** Returns the packs of a row, which must have some. */
+    TieredLog packsOf(TierRow row) {
+        return new TieredLog(folder(), Objects.requireNonNull(row.newest()), row.first());
+    }
+
+    String folder() {
+        PartitionPlace place = partition.place();
+        return PackName.folder(
+                Objects.requireNonNull(partition.post().metadata().clusterId()),
+                place.stream().value(),
+                place.index());
+    }
+
+    TierSettings.Times times() {
+        return node == null ? TierSettings.Times.DEFAULT : node.settings().times();
+    }
+
+    @Nullable NodeTier node() {
+        return node;
+    }
+
+    @Nullable TierTerm term() {
+        return term;
+    }
+
+    TierReads reads() {
+        return reads;
+    }
+
+    TierChecks checks() {
+        return checks;
+    }
+}

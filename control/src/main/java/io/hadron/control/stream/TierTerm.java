@@ -1,0 +1,170 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.tier.NodeTier;
+import io.hadron.control.tier.TierSweeper;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.tier.LogSurvey;
+import io.hadron.core.tier.RowRules;
+import io.hadron.core.tier.TierProblem;
+import io.hadron.core.tier.TierRow;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The work of a tiered partition's leader in one term. Shard thread only. */
+final class TierTerm {
+    private final StreamController partition;
+    private final PartitionTier tier;
+    private final NodeTier node;
+    private final long number;
+    private final TierRows rows;
+    private final TierUploads uploads;
+    private final TierDeletions deletions;
+    private final TierHole hole;
+    private final TierSweeper.Sweep sweep;
+    private boolean stopped;
+
+    TierTerm(StreamController partition, PartitionTier tier, NodeTier node, ControlGroup group) {
+        this.partition = partition;
+        this.tier = tier;
+        this.node = node;
+        this.number = partition.log().term();
+        this.rows = new TierRows(partition, this, group.tier());
+        this.uploads = new TierUploads(partition, tier, this);
+        this.deletions = new TierDeletions(partition, tier, this);
+        this.hole = new TierHole(partition, tier, this);
+        this.sweep = node.sweeper().open(group);
+    }
+
+    /** Begins or ends tiering as the stream demands, and mends what an earlier term has left. */
+    void prepare() {
+        TierRow row = rows.wanted();
+        boolean tiered = partition.spec().retention().isTiered();
+        if (!RowRules.isOpen(row)) {
+            if (tiered) {
+                rows.want(
+                        RowRules.opened(
+                                Math.max(row.first(), tier.diskFirst()),
+                                partition.log().committedEnd()));
+            }
+            return;
+        }
+        if (RowRules.isOpen(rows.committed()) && tier.diskFirst() <= tier.tierEnd()) {
+            sweep.advance(
+                    rows.committed().first(), Math.max(row.tierEnd(), partition.log().endOffset()));
+        }
+        if (hole.exists()) {
+            hole.mend();
+        } else if (tier.paddedEnd() > row.paddedEnd()) {
+            rows.want(RowRules.padded(row, tier.paddedEnd()));
+        } else if (!tiered && !row.hasPacks() && isIdle()) {
+            rows.want(RowRules.closed(row));
+        }
+        if (tier.paddedEnd() > tier.first()) {
+            tier.reads().origins().load();
+        }
+    }
+
+    void act(LogSurvey survey) {
+        if (!RowRules.isOpen(rows.committed()) || !RowRules.isOpen(rows.wanted())) {
+            return;
+        }
+        boolean lacksRoom = tier.checks().lacksRoom();
+        partition
+                .trims()
+                .trimAsLeader(
+                        Math.max(tier.paddedEnd(), survey.trimMark(rows.committed(), lacksRoom)));
+        if (!hole.exists()) {
+            deletions.expire(survey);
+            uploads.consider(survey, lacksRoom);
+        }
+    }
+
+    void rowCommitted() {
+        tier.rowChanged();
+        partition.trims().trimAsLeader(tier.first());
+        tier.checks().now();
+    }
+
+    boolean isIdle() {
+        return rows.isIdle() && uploads.isIdle() && deletions.isIdle() && sweep.isIdle();
+    }
+
+    @Nullable TierProblem problem() {
+        TierProblem worst =
+                TierProblem.worse(
+                        hole.problem(), TierProblem.worse(uploads.problem(), deletions.problem()));
+        String unswept = sweep.problem();
+        if (unswept != null) {
+            worst =
+                    TierProblem.worse(
+                            worst,
+                            new TierProblem(
+                                    sweep.isConflict()
+                                            ? TierProblem.Kind.CONFLICT
+                                            : TierProblem.Kind.UNREACHABLE,
+                                    unswept));
+        }
+        return worst == null && isLate(rows.waitedMs())
+                ? TierProblem.behind("the cluster controller does not confirm changes of the tier")
+                : worst;
+    }
+
+    /** Whether a delay deserves a finding. */
+    boolean isLate(long waitedMs) {
+        return waitedMs >= 60 * tier.times().commitMs();
+    }
+
+    /**
+     * Returns a callback for any thread. It runs the action on the shard, unless the term has
+     * ended.
+     */
+    <T> Consumer<T> onShard(Consumer<T> action) {
+        return value ->
+                partition
+                        .shard()
+                        .execute(() -> {
+                            if (!stopped) {
+                                action.accept(value);
+                            }
+                        });
+    }
+
+    void stop() {
+        stopped = true;
+        sweep.close();
+        rows.stop();
+    }
+
+    /** Removes a file that has arrived after retention had passed it. */
+    void sweepAgain() {
+        sweep.again();
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    long number() {
+        return number;
+    }
+
+    NodeTier node() {
+        return node;
+    }
+
+    TierRows rows() {
+        return rows;
+    }
+
+    TierUploads uploads() {
+        return uploads;
+    }
+
+    TierDeletions deletions() {
+        return deletions;
+    }
+
+    TierHole hole() {
+        return hole;
+    }
+}
