@@ -18,7 +18,7 @@ record PartitionRead(
     /** Returns whether the reader has its result already. */
     boolean start(LogReader reader) {
         PartitionTier tier = partition.tier();
-        return tier != null && from < tier.localFirst()
+        return (tier != null && from < tier.localFirst())
                 ? tier.reads().read(this)
                 : reader.read(partition.log(), from, end, maxBytes, this);
     }

@@ -54,6 +54,7 @@ public final class PartitionTier {
         ControlGroup group = groupOf(partition);
         if (node != null && group != null) {
             term = new TierTerm(partition, this, node, group);
+            term.prepare();
         }
         rowChanged();
     }

@@ -1,5 +1,10 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.tier.NodeTier;
+import io.hadron.control.tier.TierAdoption;
+import io.hadron.control.tier.TierAnswer;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.replication.TermIndex;
 import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierProblem;
 import io.hadron.core.tier.TierRow;
@@ -15,6 +20,7 @@ final class TierHole {
     private final PartitionTier tier;
     private final TierTerm term;
     private @Nullable TierProblem problem;
+    private boolean searching;
 
     TierHole(StreamController partition, PartitionTier tier, TierTerm term) {
         this.partition = partition;
@@ -27,14 +33,63 @@ final class TierHole {
         return RowRules.isOpen(row) && row.tierEnd() < tier.diskFirst();
     }
 
+    /** Whether the cluster controller may ever have lost rows of this partition. */
+    boolean mayHavePacks() {
+        return term.number() > ControlGroup.SKIPPED_TERMS;
+    }
+
     void mend() {
-        judge();
+        if (!mayHavePacks()) {
+            judge();
+        } else if (!searching) {
+            search();
+        }
+    }
+
+    private void search() {
+        NodeTier node = term.node();
+        TierRow row = term.rows().wanted();
+        TermIndex terms = partition.log().terms();
+        long end = partition.log().committedEnd();
+        long diskFirst = tier.diskFirst();
+        searching = true;
+        new TierAdoption(node.bucket(), node.identity(), node.reads())
+                .find(
+                        tier.folder(),
+                        row,
+                        diskFirst,
+                        // After a loss, a pack without a row may hold other records than the log.
+                        pack ->
+                                pack.end() <= diskFirst
+                                        || (pack.end() <= end
+                                                && terms.termAt(pack.end() - 1) <= pack.term()),
+                        term.onShard(answer -> searched(row, answer)));
+    }
+
+    private void searched(TierRow row, TierAnswer<TierRow> answer) {
+        problem = TierReads.problemOf(answer);
+        if (answer instanceof TierAnswer.Found<TierRow>(TierRow adopted)
+                && row.equals(term.rows().wanted())) {
+            term.rows().want(adopted);
+            if (exists()) {
+                judge();
+            }
+        }
+        partition
+                .shard()
+                .schedule(
+                        tier.times().sweepMs(),
+                        () -> {
+                            searching = false;
+                            tier.checks().soon();
+                        });
     }
 
     private void judge() {
         TierRow row = term.rows().wanted();
         long end = tier.diskFirst();
-        if (end <= row.ownTrimsEnd()) {
+        // Packs are never deleted on a guess.
+        if (end <= row.ownTrimsEnd() && !(row.hasPacks() && mayHavePacks())) {
             term.rows().want(RowRules.emptied(row, end));
         } else {
             problem =

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class TierRows {
     private final StreamController partition;
     private final TierTerm term;
-    private @Nullable TierRow committed;
+    private @Nullable TierRow stored;
+    private TierRow committed;
     private TierRow wanted;
     private @Nullable TierRow sent;
     private long sentMs;
@@ -30,12 +31,13 @@ final class TierRows {
     TierRows(StreamController partition, TierTerm term, @Nullable TierRow stored) {
         this.partition = partition;
         this.term = term;
-        this.committed = stored;
-        this.wanted = committed();
+        this.stored = stored;
+        this.committed = Objects.requireNonNullElse(stored, RowRules.NONE);
+        this.wanted = committed;
     }
 
     TierRow committed() {
-        return Objects.requireNonNullElse(committed, RowRules.NONE);
+        return committed;
     }
 
     TierRow wanted() {
@@ -48,6 +50,14 @@ final class TierRows {
 
     long waitedMs() {
         return sent == null ? 0 : partition.clock().millis() - sentMs;
+    }
+
+    /**
+     * Opens the row where it has ended, at once. That deletes nothing, so it needs no commit first.
+     */
+    void resume() {
+        committed = RowRules.opened(committed.first(), partition.log().committedEnd());
+        want(committed);
     }
 
     void want(TierRow next) {
@@ -81,7 +91,7 @@ final class TierRows {
 
     private AdvanceTier.Step step(TierRow next) {
         return new AdvanceTier.Step(
-                new ControlGroupId(partition.log().group()), term.number(), committed, next);
+                new ControlGroupId(partition.log().group()), term.number(), stored, next);
     }
 
     private void submit(TierRow next) {
@@ -98,7 +108,8 @@ final class TierRows {
             submit(Objects.requireNonNull(sent));
             return;
         }
-        committed = sent;
+        committed = Objects.requireNonNull(sent);
+        stored = committed;
         sent = null;
         List<Confirmation> confirmed = List.copyOf(afterSent);
         afterSent.clear();

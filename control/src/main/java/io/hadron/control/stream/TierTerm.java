@@ -40,7 +40,13 @@ final class TierTerm {
         TierRow row = rows.wanted();
         boolean tiered = partition.spec().retention().isTiered();
         if (!RowRules.isOpen(row)) {
-            if (tiered) {
+            if (tiered
+                    && rows.isIdle()
+                    && hole.mayHavePacks()
+                    && row.tierEnd() < tier.diskFirst()) {
+                rows.resume();
+                tier.rowChanged();
+            } else if (tiered) {
                 rows.want(
                         RowRules.opened(
                                 Math.max(row.first(), tier.diskFirst()),
