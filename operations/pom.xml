@@ -131,6 +131,11 @@
         </dependency>
         <dependency>
           <groupId>io.hadron</groupId>
+          <artifactId>hadron-fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.hadron</groupId>
           <artifactId>hadron-testkit</artifactId>
           <version>${project.version}</version>
           <scope>test</scope>
