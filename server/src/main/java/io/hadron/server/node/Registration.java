@@ -102,6 +102,12 @@ final class Registration {
         }
         director.expect(session);
         SubmitResult result = callOff.await(() -> submit(command));
+        if (result instanceof SubmitResult.Done(MetadataOutcome.Rejected rejected)) {
+            var problem = rejected.problems().getFirst();
+            throw new NodeStartException(
+                    "the cluster does not accept this node: " + problem.message(),
+                    problem.advice());
+        }
         if (!(result instanceof SubmitResult.Done(MetadataOutcome.NodeAccepted accepted))) {
             throw new NodeStartException(
                     "the cluster does not accept this node: " + result,
