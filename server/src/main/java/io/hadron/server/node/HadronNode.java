@@ -110,6 +110,7 @@ public final class HadronNode implements AutoCloseable {
         RocksStore store = openStore(identity);
         NodeStorage storage = startThreads(store);
         HostedGroups groups = prepareGroups(identity, storage);
+        openTier(storage, groups);
         ServingWatch watch = startController(identity, store, groups);
         Api api = prepareDoor(identity, groups, watch);
         GatedHandler gate = openBrokerPort(identity, storage, groups, api);
@@ -183,6 +184,15 @@ public final class HadronNode implements AutoCloseable {
     private HostedGroups prepareGroups(NodeIdentity identity, NodeStorage storage) {
         return HostedGroups.create(
                 config, identity.self(), storage, controller, partitions, metrics);
+    }
+
+    private void openTier(NodeStorage storage, HostedGroups groups) throws NodeStartException {
+        if (config.tier().isSet()) {
+            var tier = TierStart.open(config, storage, controller, groups.clock(), parts);
+            var sight = groups.member().sight(ports);
+            tier.watchDisks(node -> sight.isLow(node) || sight.isFull(node));
+            partitions.tierBy(tier);
+        }
     }
 
     private ServingWatch startController(

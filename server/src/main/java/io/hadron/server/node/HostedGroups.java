@@ -48,6 +48,7 @@ record HostedGroups(
         TopicRouter topics,
         TrafficObserver traffic,
         HeapAccount heap,
+        NodeClock clock,
         SystemWriters.Host systemHost) {
     /** At most 1/8 of direct memory holds batches between deliveries. */
     private static final int KEPT_SHARE = 8;
@@ -151,7 +152,15 @@ record HostedGroups(
                         peers,
                         storage.buffers());
         return new HostedGroups(
-                director, member, peers, arrivals, topics, traffic, reader.heap(), systemHost);
+                director,
+                member,
+                peers,
+                arrivals,
+                topics,
+                traffic,
+                reader.heap(),
+                clock,
+                systemHost);
     }
 
     /** The writers must be closed before the node hands its partitions over. */
