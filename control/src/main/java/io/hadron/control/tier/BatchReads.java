@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class BatchReads {
     private static final int MOST_READERS = 4_096;
-    private static final int MOST_PACKS_AHEAD = 8;
+    private static final int MOST_PACKS_AHEAD = 16;
 
     private final Catalogs catalogs;
     private final Pieces pieces;
@@ -61,7 +61,9 @@ final class BatchReads {
         long before = pack.recordsBefore(index);
         boolean sequential = reached.get(new Place(lane, offset)) != null;
         if (sequential && pieces.isAbsent(key)) {
-            boolean _ = pieces.prefetch(lane, run(pack, index), settings.cacheBytes() / 4 * 3);
+            boolean _ =
+                    pieces.prefetch(lane, run(pack, index), settings.cacheBytes() / 4 * 3)
+                            || pieces.prefetch(lane, List.of(key), settings.cacheBytes());
         }
         CompletableFuture<Payload> piece = pieces.get(lane, key);
         if (sequential) {

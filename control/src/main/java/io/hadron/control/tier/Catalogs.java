@@ -37,7 +37,7 @@ final class Catalogs {
         this.loop = loop;
         this.cache =
                 new Recent<>(
-                        Math.min(MOST_HEAP_BYTES, settings.cacheBytes()),
+                        Math.min(MOST_HEAP_BYTES, 16 * settings.cacheBytes()),
                         stored -> stored.catalog().heapBytes());
         this.damaged = new RecentDamage<>(loop, settings);
     }
@@ -83,8 +83,17 @@ final class Catalogs {
     /** Bypasses the cache, and checks the end of the file too. */
     CompletableFuture<Catalog> fresh(Lane lane, PackRef pack) {
         return downloads
-                .want(lane, download(lane.folder(), pack.file(), pack.base(), true))
+                .wantCatalog(lane, download(lane.folder(), pack.file(), pack.base(), true))
                 .thenApply(stored -> checked(lane, pack, stored));
+    }
+
+    /** As {@link #fresh}, and keeps the catalog: every question will soon begin with it. */
+    CompletableFuture<Catalog> readBack(Lane lane, PackRef pack) {
+        return fresh(lane, pack)
+                .thenApply(catalog -> {
+                    cache.put(new Key(lane.folder(), pack.file(), true), new Stored(pack, catalog));
+                    return catalog;
+                });
     }
 
     /** Reads the catalog of a pack that no row names. */
@@ -97,10 +106,11 @@ final class Catalogs {
                         0,
                         name.end());
         return downloads
-                .want(
+                .wantCatalog(
                         lane,
                         new Download<>(range, (bytes, _) -> PackTrailer.read(name, size, bytes)))
-                .thenCompose(file -> downloads.want(lane, download(lane.folder(), file, 0, true)));
+                .thenCompose(file ->
+                        downloads.wantCatalog(lane, download(lane.folder(), file, 0, true)));
     }
 
     CompletableFuture<Catalog> whole(Lane lane, PackRef pack) {
@@ -214,7 +224,7 @@ final class Catalogs {
                 loading.computeIfAbsent(key, _ -> download(lane.folder(), file, from, false));
         CompletableFuture<Stored> loaded =
                 downloads
-                        .want(lane, download)
+                        .wantCatalog(lane, download)
                         .whenComplete((stored, fault) -> {
                             loading.remove(key, download);
                             if (fault == null) {

@@ -3,6 +3,7 @@ package io.hadron.control.tier;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.OutOfBuffersException;
 import io.hadron.control.session.Payload;
+import io.hadron.control.share.Team;
 import io.hadron.core.tier.TierSettings;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ final class Downloads {
 
     /** After this many failures in a row, requests are spaced out until one succeeds. */
     private static final int OUTAGE_FAILURES = 4;
+
+    private static final String CATALOGS = "catalogs";
 
     private final TierBucket bucket;
     private final TierSettings settings;
@@ -78,8 +81,20 @@ final class Downloads {
 
     /** A download that several teams want starts at the first turn of any of them. */
     <T> CompletableFuture<T> want(Lane lane, Download<T> download) {
+        return enqueue(lane.team(), lane.stream(), download);
+    }
+
+    /**
+     * Catalogs take turns with their stream's pieces, or a seek would wait in that queue four
+     * times.
+     */
+    <T> CompletableFuture<T> wantCatalog(Lane lane, Download<T> download) {
+        return enqueue(lane.team(), lane.stream() + CATALOGS, download);
+    }
+
+    private <T> CompletableFuture<T> enqueue(Team team, String stream, Download<T> download) {
         if (!download.started) {
-            queue.add(lane.team(), lane.stream(), download);
+            queue.add(team, stream, download);
             loop.execute(this::startNext);
         }
         return download.result;
@@ -87,7 +102,10 @@ final class Downloads {
 
     /** Whether a download that nobody needs yet would delay few others of its lane. */
     boolean isCalm(Lane lane) {
-        return failures < OUTAGE_FAILURES && queue.size(lane.team(), lane.stream()) < MOST_RUNNING;
+        return failures < OUTAGE_FAILURES
+                && queue.size(lane.team(), lane.stream())
+                                + queue.size(lane.team(), lane.stream() + CATALOGS)
+                        < MOST_RUNNING;
     }
 
     /** Returns the cause if the bucket fails request after request. */

@@ -202,7 +202,7 @@ public final class PackReads implements AutoCloseable {
 
     /** Reads a pack's catalog from the bucket, never from the cache, and checks the file's size. */
     public void readBack(String folder, PackRef pack, Consumer<TierAnswer<Catalog>> then) {
-        upkeep(folder, lane -> catalogs.fresh(lane, pack), then);
+        upkeep(folder, lane -> catalogs.readBack(lane, pack), then);
     }
 
     /** Reads the catalog of a pack from a listing. */
