@@ -285,6 +285,9 @@ public abstract class StoreContract {
                     new StoreOp.Append(
                             1, i * 5L, i * 5L + 4, Batches.of(i * 5L, 5, 939, i * 100L, random)));
         }
+        for (int offset = 0; offset <= 51; offset++) {
+            assertThat(target.bytesFrom(1, offset)).isEqualTo(10_000 - offset / 5 * 1_000);
+        }
         assertThat(target.retentionOffset(1, RetentionPolicy.bySize(10_000), 50)).isZero();
         assertThat(target.retentionOffset(1, RetentionPolicy.bySize(9_999), 50)).isEqualTo(5);
         assertThat(target.retentionOffset(1, RetentionPolicy.bySize(3_500), 50)).isEqualTo(35);

@@ -1,6 +1,7 @@
 package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.session.HeapPayload;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.LogLoss;
@@ -76,7 +77,18 @@ public final class Losses {
                     "{} has lost local records below offset {}; those that are not deleted are read from the tier",
                     partition.place(),
                     tier.tierEnd());
-            pad(tier.tierEnd());
+            ReplicaLog log = partition.log();
+            // No table has to note these offsets, which may be billions: they are never read
+            // locally.
+            while (log.endOffset() < tier.tierEnd()) {
+                long base = log.endOffset();
+                long end = Math.min(tier.tierEnd(), base + GapBatch.MOST_OFFSETS);
+                log.append(
+                        new HeapPayload(GapBatch.of(base, end, 0, 0)),
+                        (int) (end - base),
+                        true,
+                        () -> {});
+            }
             renewTerm(partition.log().term(), tier);
         }
     }
@@ -138,11 +150,7 @@ public final class Losses {
                 partition.place(),
                 log.terms().beforeStarts(log.endOffset()),
                 end - 1);
-        pad(end);
-    }
 
-    private void pad(long end) {
-        ReplicaLog log = partition.log();
         while (log.endOffset() < end) {
             partition
                     .transactions()

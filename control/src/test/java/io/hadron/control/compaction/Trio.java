@@ -108,10 +108,11 @@ public final class Trio {
     /** The offset below which the metadata have deleted the records. */
     long start;
 
+    final TrioTier tier;
     private StreamSpec spec;
     private ReplicaSet established = ReplicaSet.NONE;
-    private long nowMs = 1_700_000_000_000L;
-    private long term;
+    long nowMs = 1_700_000_000_000L;
+    long term;
     private long establishedTerm;
     private int leader = 1;
 
@@ -158,6 +159,7 @@ public final class Trio {
                                     new AwaitingTermBudget(1 << 20),
                                     clock,
                                     new TrioPost(metadata())));
+            partition.tierBy(tier == null ? null : tier.open(Trio.this, this, metadata()));
         }
 
         private boolean work() {
@@ -229,7 +231,7 @@ public final class Trio {
 
         @Override
         public void newTermNeeded(long group, long old, @Nullable NodeId wanted) {
-            throw new AssertionError("node " + id + " needs a new term");
+            Objects.requireNonNull(tier, "node " + id + " needs a new term").needsTerm = true;
         }
 
         @Override
@@ -283,6 +285,11 @@ public final class Trio {
     }
 
     private Trio(StreamSpec spec) {
+        this(spec, null);
+    }
+
+    Trio(StreamSpec spec, TrioTier tier) {
+        this.tier = tier;
         this.spec = spec;
         List.of(1, 2, 3).forEach(this::open);
         lead(1);
@@ -301,7 +308,12 @@ public final class Trio {
                         new Class<?>[] {MetadataView.class},
                         (_, method, arguments) ->
                                 switch (method.getName()) {
-                                    case "controlGroup" -> group().withStart(start);
+                                    case "controlGroup" ->
+                                            (tier == null || tier.row == null)
+                                                    ? group().withStart(start)
+                                                    : group().withStart(start).withTier(tier.row);
+                                    case "clusterId" -> new UUID(1, 1);
+                                    case "tierIdentity" -> tier.identity;
                                     case "stream" -> spec.isMirror() ? stream() : null;
                                     default -> method.invoke(empty, arguments);
                                 });
@@ -322,8 +334,8 @@ public final class Trio {
                 0,
                 members.members(),
                 new NodeId(leader),
-                term,
-                term,
+                Math.max(1, term),
+                Math.max(1, term),
                 members.members(),
                 learners.members(),
                 List.of(),

@@ -1,0 +1,96 @@
+package io.hadron.control.compaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.OffsetKind;
+import io.hadron.core.tier.TierRow;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tiered records keep their offsets and origins when replicas or rows are lost. */
+class TierRecoveryTest extends TieredTrio {
+
+    @ParameterizedTest
+    @EnumSource
+    void aShorterLogIsPaddedAndTheTierServesItsOffsets(OffsetKind kind) {
+        start(TIERED.withOffsets(kind));
+        move("a");
+        trio.loses = (to, _) -> to == 3;
+        long lost = move("b", "c", "d");
+        long origin = trio.leader().originAt(lost);
+        trio.recover(3);
+        assertThat(tier.needsTerm).isTrue();
+        assertThatThrownBy(() -> client.publish("early"))
+                .hasMessageContaining("may have lost records");
+        trio.lead(3);
+        long next = move("e");
+        assertThat(next).isGreaterThan(lost + 2);
+        trio.cutPower(List.of(3));
+        assertThat(keys()).containsExactly("a", "b", "c", "d", "e");
+        assertThat(trio.leader().originAt(lost + 2)).isEqualTo(origin);
+        assertThat(trio.leader().originAt(next)).isNotIn(0L, origin);
+    }
+
+    @Test
+    void aTermStartDoesNotHideTheLastUploadedRecord() {
+        start(TIERED);
+        move("a");
+        trio.loses = (to, _) -> to == 3;
+        long lost = move("b");
+        tier.losesCommands = true;
+        trio.recover(3);
+        trio.lead(3);
+        assertThat(keys()).containsExactly("a", "b");
+        assertThat(new KafkaOffsets(trio.leader()).highWatermark()).isEqualTo(lost + 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRebuiltReplicaKnowsTheOriginsOfManyTerms(OffsetKind kind) {
+        start(TIERED.withOffsets(kind));
+        long oldest = client.publish("a");
+        long origin = trio.leader().originAt(oldest);
+        trio.keepsHouse = false;
+        for (int i = 0; i < 140; i++) {
+            trio.lead(1 + i % 2);
+            client.publish("b");
+        }
+        pass();
+        move("c");
+        assertLowMarks(status().end());
+        trio.refill(3);
+        tier.bucket.outage = "no route";
+        trio.lead(3);
+        assertThat(trio.leader().originAt(oldest)).isEqualTo(origin);
+    }
+
+    @Test
+    void lostRowsAreAdoptedAndAHoleIsDamage() {
+        start(TIERED);
+        move("a");
+        TierRow older = tier.row;
+        long second = move("b");
+        String name = tier.packs().getLast();
+        byte[] file = tier.bucket.files.remove(name);
+        tier.row = older;
+        trio.term += ControlGroup.SKIPPED_TERMS;
+        trio.lead(2);
+        assertThat(((ReadResult.Damaged) read(second)).what()).contains("put the files back");
+        tier.bucket.files.put(name, file);
+        pass();
+        assertThat(keys()).containsExactly("a", "b");
+        tier.row = null;
+        tier.bucket.outage = "no route";
+        trio.lead(3);
+        assertThat(read(second)).isInstanceOf(ReadResult.TierWait.class);
+        tier.bucket.outage = null;
+        pass();
+        assertThat(keys()).containsExactly("a", "b");
+    }
+}
