@@ -16,11 +16,11 @@ class S3UploadTest {
                 body -> {
                     Thread.currentThread().interrupt();
                     try {
-                        body.source().read(ByteBuffer.allocate(2), 0);
+                        body.readings().get().read(ByteBuffer.allocate(2), 0);
                     } finally {
                         var _ = Thread.interrupted();
                     }
-                    body.source().read(sent, 0);
+                    body.readings().get().read(sent, 0);
                 };
         try (var upload = new S3Upload(folder, sender)) {
             upload.write(ByteBuffer.wrap(new byte[] {1, 2}));
