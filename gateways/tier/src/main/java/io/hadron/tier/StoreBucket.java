@@ -58,26 +58,8 @@ final class StoreBucket implements TierService.Bucket {
                     SharedStore.Sink sink =
                             (offset, bytes, count) ->
                                     loan.use(() -> target.put(offset, bytes, 0, count));
-                    try {
-                        return store.read(name, position, target.remaining(), sink);
-                    } catch (BackupStore.Missing e) {
-                        requireIdentity(store, name);
-                        throw e;
-                    }
+                    return store.read(name, position, target.remaining(), sink);
                 });
-    }
-
-    /** Under a wrong URL every pack is absent. Readers must then wait, since nothing is damaged. */
-    private static void requireIdentity(SharedStore store, String absent) throws IOException {
-        String identity = absent.split("/")[0] + "/identity";
-        if (!absent.equals(identity)) {
-            try {
-                store.read(identity, 0, 1, (_, _, _) -> {});
-            } catch (BackupStore.Missing e) {
-                throw new IOException(
-                        e.getMessage() + "; check that tier.url names the tier of this cluster", e);
-            }
-        }
     }
 
     @Override

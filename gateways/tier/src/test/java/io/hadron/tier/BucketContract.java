@@ -88,13 +88,6 @@ abstract class BucketContract {
     }
 
     @Test
-    void aPackIsNotMissingInTheWrongTier() {
-        value(bucket.delete("c/identity"));
-        assertThat(bucket.get("c/identity")).isInstanceOf(Missing.class);
-        assertThat(failure(bucket.get("c/s/0/a"))).contains("c/identity is missing", "tier.url");
-    }
-
-    @Test
     void aNameStaysInTheTier() {
         assertThat(failure(bucket.put("c/../a"))).contains("is not the name of a file");
     }
