@@ -81,6 +81,7 @@ public final class ChannelTable {
      * @param knowsAsides whether the consumer can keep its batch over a push of earlier messages
      * @param pullBytes the largest batch for a consumer that pulls; 0 = it does not pull
      * @param takesRuns whether the consumer keeps the order of a key itself
+     * @param knowsWaits whether the consumer takes pushes that only name the cause of a wait
      */
     public record Joining(
             String name,
@@ -88,7 +89,19 @@ public final class ChannelTable {
             boolean reportsTakes,
             boolean knowsAsides,
             long pullBytes,
-            boolean takesRuns) {
+            boolean takesRuns,
+            boolean knowsWaits) {
+        /** A consumer that is not told of waits. */
+        public Joining(
+                String name,
+                long credit,
+                boolean reportsTakes,
+                boolean knowsAsides,
+                long pullBytes,
+                boolean takesRuns) {
+            this(name, credit, reportsTakes, knowsAsides, pullBytes, takesRuns, false);
+        }
+
         /** A consumer that gets one message of a key at a time. */
         public Joining(
                 String name,
@@ -143,9 +156,8 @@ public final class ChannelTable {
                         ? Failures.of(
                                 ErrorCode.GROUP_FULL, limit.what() + ": at most " + limit.limit())
                         : isStarting(channel, outcome)
-                                ? Failures.of(
-                                        ErrorCode.UNAVAILABLE,
-                                        "the group is starting on this partition")
+                                ? starting(
+                                        channel.group(), "the group is starting on this partition")
                                 : refusal(outcome);
         if (refusal != null || status == null) {
             byMember.remove(channel.member());
@@ -166,6 +178,14 @@ public final class ChannelTable {
                         .setPulls(channel.pulls())
                         .build());
         leader.queueFlush();
+    }
+
+    /**
+     * Returns the failure for a group that has not started. It names the tier if that is the cause.
+     */
+    Failure starting(ObjectId group, String otherwise) {
+        Failure problem = directory.startProblem(partition, group);
+        return problem != null ? problem : Failures.of(ErrorCode.UNAVAILABLE, otherwise);
     }
 
     /** The group is defined, but its start offset is still being looked up. */

@@ -304,6 +304,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return groups.oldestWritten;
     }
 
+    /** Why the tier does not give the group its next messages, or null. */
+    @Nullable Failure readProblem(ObjectId group) {
+        return groups.pump.problem(group);
+    }
+
     /** Why the group's dead letters cannot be copied now, or null if they can. */
     @Nullable Failure deadLetterProblem(ObjectId group) {
         return groups.deadLetters.problem(group);

@@ -9,6 +9,7 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect.PublishDeadLetter;
@@ -102,9 +103,11 @@ final class DeadLetterPublisher {
             done(letter, new ConsumerInput.DeadLetterDropped(letter.group(), letter.id()));
             return;
         }
+        ReadRules reads = new ReadRules(partition);
         partition.read(
                 letter.origin().offset(),
                 1,
+                reads.ownTeam(),
                 result -> {
                     switch (result) {
                         case ReadResult.Batches found when !found.batches().isEmpty() -> {
@@ -112,13 +115,17 @@ final class DeadLetterPublisher {
                             found.batches().forEach(batch -> batch.payload().release());
                         }
                         case ReadResult.Deleted _ -> send(letter, null);
+                        case ReadResult.TierWait wait -> later(letter, reads.failure(wait));
+                        case ReadResult.Damaged damaged
+                                when partition.isTiered(letter.origin().offset()) ->
+                                later(letter, reads.failure(damaged));
                         case ReadResult.Damaged damaged ->
                                 later(
                                         letter,
                                         Failures.of(
                                                 ErrorCode.UNAVAILABLE,
                                                 "the original cannot be read: " + damaged.what()));
-                        case ReadResult.Batches _, ReadResult.Overloaded _, ReadResult.TierWait _ ->
+                        case ReadResult.Batches _, ReadResult.Overloaded _ ->
                                 later(
                                         letter,
                                         Failures.of(

@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.PartitionTier;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.GroupReport;
@@ -48,6 +49,31 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
                             .build());
             return;
         }
+        PartitionTier tier = partition.tier();
+        if (tier == null || !partition.isTiered(from)) {
+            read(from, report, page, reply);
+            return;
+        }
+        // The catalogs know the pieces with delays, so the others are never downloaded.
+        tier.nextWithDelays(
+                from,
+                Reply.of(
+                        next -> {
+                            if (next > from) {
+                                reply.answer(page.setNext(next).build());
+                            } else {
+                                read(from, report, page, reply);
+                            }
+                        },
+                        reply::fail));
+    }
+
+    private void read(
+            long from,
+            GroupReport report,
+            DelayedResponse.Builder page,
+            Reply<DelayedResponse> reply) {
+        StreamController partition = controller.partition();
         RecordLookup.read(
                 partition,
                 from,

@@ -43,6 +43,7 @@ final class DeliveryChannel {
     private final String name;
     private final Map<Long, OpenDelivery> deliveries = new LinkedHashMap<>();
     private final long pullBytes;
+    private final boolean knowsWaits;
     private final ReplicaLog records;
 
     /** The credit of a member that pulls, until it is passed on. Settlements do not add to it. */
@@ -97,6 +98,7 @@ final class DeliveryChannel {
         this.name = joining.name();
         this.sent = new SentBatches(joining.knowsAsides());
         this.pullBytes = joining.pullBytes();
+        this.knowsWaits = joining.knowsWaits();
         this.allowance = Math.clamp(joining.credit(), 0, MAX_CREDIT);
     }
 
@@ -326,6 +328,13 @@ final class DeliveryChannel {
         List<Payload> payload =
                 aside ? sent.aside(batches.getFirst(), from, to) : sent.next(batches, from, to);
         feed.push(header.setAside(aside).build(), payload);
+    }
+
+    /** Tells the client why its next messages are late, if it understands that. */
+    void tell(String cause) {
+        if (knowsWaits && open && !closed && !isCongested()) {
+            feed.push(Delivery.newBuilder().setWait(cause).build(), List.of());
+        }
     }
 
     /** Ends the channel with an error. */

@@ -4,6 +4,8 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.DeliveryPlan;
@@ -11,10 +13,11 @@ import io.hadron.core.consumer.HeadLimit;
 import io.hadron.core.consumer.ScreenedBatches;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.Intent;
-import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns plans of the consumer machine into deliveries: reads the batches from memory or disk, and
@@ -33,6 +36,9 @@ final class DeliveryPump {
     private final Map<ObjectId, HeldBatches> held = new TreeMap<>();
     private boolean paused;
     private int passes;
+
+    /** Exists from the first failed read of the tier on. */
+    private @Nullable StalledGroups stalled;
 
     /**
      * The records that this run has screened. Screening spends no credit, so it needs its own
@@ -105,24 +111,40 @@ final class DeliveryPump {
         // A single retry reads only its batch, and must not displace the batches of the next
         // messages.
         boolean aside = plan.ranges().count() == 1 && group.isAbove(plan.ranges().first());
+        boolean tiered = partition.isTiered(plan.ranges().first());
+        if (tiered && !aside) {
+            group.clear(); // other groups can use the memory during the download
+        }
+        long readMs = partition.tier() == null ? 0 : leader.nowMs();
         // The machine keeps the plan until the read comes back; other groups go on.
         int readAfter = passes;
         boolean _ =
                 partition.read(
                         plan.ranges().first(),
                         aside ? 1 : partition.log().sizes().messageBytes(),
+                        teamOf(plan),
                         result -> {
-                            read(plan, result, aside);
+                            read(plan, result, aside, readMs);
                             if (readAfter != partition.log().passes()) {
                                 forget(plan.group());
                             }
                         });
     }
 
-    private void read(DeliveryPlan plan, ReadResult result, boolean aside) {
-        if (!leader.isLeading()) {
+    private Team teamOf(DeliveryPlan plan) {
+        DeliveryChannel member = partition.tier() == null ? null : channels.get(plan.member());
+        return member == null ? Team.UNLIMITED : new ReadRules(partition).teamOf(member.caller());
+    }
+
+    private void read(DeliveryPlan plan, ReadResult result, boolean aside, long readMs) {
+        boolean tiered = partition.isTiered(plan.ranges().first());
+        if (!leader.isLeading() || (tiered && isOutdated(plan))) {
             if (result instanceof ReadResult.Batches found) {
                 found.batches().forEach(batch -> batch.payload().release());
+            }
+            if (leader.isLeading()) {
+                leader.abandon(plan);
+                leader.queueFlush();
             }
             return;
         }
@@ -141,7 +163,13 @@ final class DeliveryPump {
                 leader.abandon(plan);
                 leader.step(new ConsumerInput.LogTrimmed(deleted.firstOffset()));
             }
-            case ReadResult.Overloaded _, ReadResult.TierWait _ -> {
+            case ReadResult.TierWait wait ->
+                    stall(plan, new ReadRules(partition).failure(wait), readMs);
+            case ReadResult.Overloaded busy when tiered ->
+                    stall(plan, Failures.tierWait(partition.place(), busy.what()), readMs);
+            case ReadResult.Damaged bad when tiered ->
+                    stall(plan, new ReadRules(partition).failure(bad), readMs);
+            case ReadResult.Overloaded _ -> {
                 leader.abandon(plan);
                 clear(); // held batches use the memory that is short
                 pause();
@@ -150,21 +178,39 @@ final class DeliveryPump {
                 leader.abandon(plan);
                 // The members leave, so that the damaged batch is not read again and again. A later
                 // subscriber gets the same error.
-                channels.failGroup(
-                        plan.group(),
-                        Failures.of(
-                                ErrorCode.STORAGE_DAMAGED,
-                                partition.place()
-                                        + " at offset "
-                                        + bad.offset()
-                                        + ": "
-                                        + bad.what()));
+                channels.failGroup(plan.group(), new ReadRules(partition).failure(bad));
             }
         }
         leader.queueFlush();
     }
 
+    /** During a download the member may have left, or the group may have been moved. */
+    private boolean isOutdated(DeliveryPlan plan) {
+        return channels.get(plan.member()) == null || !leader.machine().isOpen(plan);
+    }
+
+    private void stall(DeliveryPlan plan, Failure cause, long readMs) {
+        forget(plan.group());
+        if (stalled == null) {
+            stalled = new StalledGroups(leader, partition, channels);
+        }
+        stalled.failed(plan, cause, readMs);
+    }
+
+    /** Returns why the tier does not give a group its next messages, or null. */
+    @Nullable Failure problem(ObjectId group) {
+        return stalled == null ? null : stalled.problem(group);
+    }
+
+    /** The group has got its batches, or has been moved. */
+    void endStall(ObjectId group) {
+        if (stalled != null) {
+            stalled.forget(group);
+        }
+    }
+
     private void deliver(DeliveryPlan plan, List<StoredBatch> batches) {
+        endStall(plan.group());
         // The socket may have filled during the read.
         if (channels.postpone(plan)) {
             batches.forEach(batch -> batch.payload().release());

@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.BlockedLane;
 import io.hadron.core.consumer.GroupReport;
@@ -11,20 +12,42 @@ import io.hadron.core.model.Ordering;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
-import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.BlockedKey;
 import io.hadron.proto.wire.ExplainResponse;
+import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.GroupPartition;
 import java.time.Instant;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the state of messages in a group. Shard thread only. */
 public record Explanations(ConsumerController controller, GroupInfo group) {
     private static final int NAMED_KEYS = 3;
+    private static final long COUNT_PATIENCE_MS = 1_000;
 
     public void explain(long offset, boolean withKey, Reply<ExplainResponse> reply) {
-        if (!controller.partition().visible().isSparse()) {
+        if (fateOf(offset) instanceof OffsetFate.AheadOfHead ahead
+                && controller.partition().isTiered(ahead.head())) {
+            // These questions load the catalogs that count the records before the offset.
+            ReadRules reads = new ReadRules(controller.partition());
+            long deadlineMs = reads.deadlineAfter(COUNT_PATIENCE_MS);
+            reads.hiddenFrom(
+                    ahead.head(),
+                    deadlineMs,
+                    _ ->
+                            reads.hiddenFrom(
+                                    offset,
+                                    deadlineMs,
+                                    _ -> explainCounted(offset, withKey, reply)));
+        } else {
+            explainCounted(offset, withKey, reply);
+        }
+    }
+
+    private void explainCounted(long offset, boolean withKey, Reply<ExplainResponse> reply) {
+        if (!RecordLookup.mayLackRecords(controller.partition())) {
             explainKept(offset, withKey, reply);
             return;
         }
@@ -67,10 +90,13 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
         StreamController partition = controller.partition();
         if (fate == null) {
             reply.fail(
-                    Failures.of(ErrorCode.UNAVAILABLE, "the group is not ready on this partition"));
+                    controller
+                            .channels()
+                            .starting(group.id(), "the group is not ready on this partition"));
             return;
         }
-        ExplainResponse plain = describe(fate, group, partition, offset);
+        Failure stall = stall(fate);
+        ExplainResponse plain = withCause(describe(fate, group, partition, offset), stall);
         if (withKey && fate instanceof OffsetFate.BehindKey behind) {
             String first = stateOf(behind.first());
             RecordLookup.find(
@@ -96,26 +122,49 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
             RecordLookup.find(
                     partition,
                     offset,
-                    found ->
-                            reply.answer(
-                                    found.dueMs() > controller.leader().wallMs()
-                                            ? describe(
-                                                    new OffsetFate.Delayed(found.dueMs()),
-                                                    group,
-                                                    partition,
-                                                    offset)
-                                            : plain),
-                    _ -> reply.answer(plain));
+                    found -> reply.answer(byRecord(found, offset, plain)),
+                    failure -> reply.answer(stall == null ? withCause(plain, failure) : plain));
         } else {
             reply.answer(plain);
         }
+    }
+
+    private ExplainResponse byRecord(RecordLookup.Found found, long offset, ExplainResponse plain) {
+        StreamController partition = controller.partition();
+        if (found.absent() && partition.isTiered(offset)) {
+            return answer(
+                    "FINISHED",
+                    "its transaction was rolled back, or it is no record for consumers");
+        }
+        return found.dueMs() > controller.leader().wallMs()
+                ? describe(new OffsetFate.Delayed(found.dueMs()), group, partition, offset)
+                : plain;
+    }
+
+    /** Returns the failed read that holds up a message, or null. */
+    private @Nullable Failure stall(OffsetFate fate) {
+        if (fate instanceof OffsetFate.DeadLettering) {
+            return controller.deadLetterProblem(group.id());
+        }
+        return fate instanceof OffsetFate.AheadOfHead
+                        || fate instanceof OffsetFate.Waiting
+                        || fate instanceof OffsetFate.BehindKey
+                ? controller.readProblem(group.id())
+                : null;
+    }
+
+    private static ExplainResponse withCause(ExplainResponse plain, @Nullable Failure cause) {
+        return cause == null || !Failures.isOfTier(cause)
+                ? plain
+                : plain.toBuilder().setText(plain.getText() + "; " + cause.getMessage()).build();
     }
 
     /**
      * Adds the keys that wait for the oldest messages. A key whose record cannot be read stays
      * without its name.
      */
-    void addBlockedKeys(GroupReport report, GroupPartition.Builder figures, Runnable then) {
+    void addBlockedKeys(
+            GroupReport report, GroupPartition.Builder figures, long deadlineMs, Runnable then) {
         for (BlockedLane lane : report.blockedLanes(NAMED_KEYS)) {
             long sinceMs = controller.machine().toWall(lane.sinceMs());
             figures.addBlockedKeys(
@@ -126,7 +175,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                             .setStuckSinceMs(stuckSinceMs(fateOf(lane.first()), sinceMs))
                             .setState(stateOf(lane.first())));
         }
-        nameKeys(figures, 0, then);
+        nameKeys(figures, 0, deadlineMs, then);
     }
 
     /** In a backlog all keys wait long, although their first messages keep changing. */
@@ -139,20 +188,33 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                 : waitingSinceMs;
     }
 
-    private void nameKeys(GroupPartition.Builder figures, int index, Runnable then) {
+    private void nameKeys(
+            GroupPartition.Builder figures, int index, long deadlineMs, Runnable then) {
         if (index == figures.getBlockedKeysCount()) {
             then.run();
             return;
         }
         BlockedKey.Builder key = figures.getBlockedKeysBuilder(index);
-        RecordLookup.find(
-                controller.partition(),
-                key.getOffset(),
-                found -> {
-                    key.setKey(found.key());
-                    nameKeys(figures, index + 1, then);
-                },
-                _ -> then.run());
+        StreamController partition = controller.partition();
+        Consumer<Consumer<String>> lookup =
+                name ->
+                        RecordLookup.find(
+                                partition,
+                                key.getOffset(),
+                                found -> name.accept(found.key()),
+                                _ -> name.accept(""));
+        Consumer<String> named =
+                name -> {
+                    key.setKey(name);
+                    nameKeys(figures, index + 1, deadlineMs, then);
+                };
+        if (!partition.isTiered(key.getOffset())) {
+            lookup.accept(named);
+        } else if (deadlineMs == ReadRules.AT_ONCE) {
+            named.accept("");
+        } else {
+            new ReadRules(partition).ask(deadlineMs, "", lookup, named);
+        }
     }
 
     private @Nullable OffsetFate fateOf(long offset) {
@@ -273,6 +335,13 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
     }
 
     private static String recordsBetween(StreamController partition, long from, long to) {
+        if (partition.isTiered(from)) {
+            OptionalLong all = partition.visible().knownHiddenFrom(from);
+            OptionalLong later = partition.visible().knownHiddenFrom(to);
+            return all.isEmpty() || later.isEmpty()
+                    ? "at most " + (to - from)
+                    : Long.toString(to - from - all.getAsLong() + later.getAsLong());
+        }
         return (from < partition.visible().compactedTo() ? "at most " : "")
                 + partition.visible().recordsBetween(from, to);
     }

@@ -1,6 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.VisibleRecords;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.GroupStatus;
@@ -21,7 +22,10 @@ record GroupBacklog(ConsumerMachine machine, StreamController partition) {
         for (ObjectId id : machine.groups()) {
             GroupReport report = Objects.requireNonNull(machine.report(id));
             GroupStatus status = report.status(partition.log().committedEnd());
-            long hidden = partition.visible().hiddenFrom(report.head());
+            VisibleRecords visible = partition.visible();
+            long hidden =
+                    visible.knownHiddenFrom(report.head())
+                            .orElseGet(() -> visible.hiddenFrom(report.head()));
             all.add(
                     ObjectBacklog.newBuilder()
                             .setObject(id.value())

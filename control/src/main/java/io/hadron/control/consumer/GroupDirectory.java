@@ -33,6 +33,11 @@ public interface GroupDirectory extends DeadLetterRoute {
      */
     void skipped(PartitionPlace place, ConsumerEffect.Skipped skipped);
 
+    /** Returns why the tier has not told a group's start offset, or null. Shard thread. */
+    default @Nullable Failure startProblem(StreamController partition, ObjectId group) {
+        return null;
+    }
+
     /** Whether the group stops at records of open transactions instead of passing them. */
     boolean waitsForTransactions(ObjectId group);
 

@@ -30,12 +30,13 @@ final class GroupDriver implements LogMachine {
     final OldestWritten oldestWritten;
     final ChannelTable channels;
     final GroupParticipant participant;
+    final DeliveryPump pump;
 
     private final StoredGroups stored = new StoredGroups();
     private final ConsumerJournal journal;
     private final StreamController partition;
     private final GroupDirectory directory;
-    private final DeliveryPump pump;
+
     private final Runnable onDefect;
     private long seenEnd;
     private long seenFirstOffset;
@@ -111,7 +112,10 @@ final class GroupDriver implements LogMachine {
                                 new ConsumerInput.LanesCommitted(
                                         moved.group(), moved.promotions()));
                 case ConsumerEffect.CreditChanged change -> channels.changeCredit(change);
-                case ConsumerEffect.EpochStarted epoch -> pump.forget(epoch.group());
+                case ConsumerEffect.EpochStarted epoch -> {
+                    pump.forget(epoch.group());
+                    pump.endStall(epoch.group());
+                }
                 case ConsumerEffect.MemberDismissed dismissed ->
                         channels.dismiss(dismissed.member());
             }

@@ -1,8 +1,8 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
+import io.hadron.control.stream.ReadRules;
+import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerOutcome;
 import io.hadron.core.consumer.GroupCounters;
@@ -14,7 +14,6 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
-import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.MemberInfo;
@@ -28,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * the controller leads. A stand-in has figures too.
  */
 public final class GroupOperations {
+    /** Stands for a figure that the tier has not told yet. */
+    public static final long UNKNOWN = -1;
+
     private static final long METRICS_TOLERANCE_MS = 15_000;
 
     private static final int NAMED_TRANSACTIONS = 5;
@@ -69,6 +71,15 @@ public final class GroupOperations {
             ConsumerController controller,
             SchemaObject.GroupInfo defined,
             Reply<GroupPartition> reply) {
+        figures(controller, defined, 0, reply);
+    }
+
+    /** As above, and waits for the tier up to this time. After that the lag is an upper bound. */
+    public static void figures(
+            ConsumerController controller,
+            SchemaObject.GroupInfo defined,
+            long patienceMs,
+            Reply<GroupPartition> reply) {
         ObjectId group = defined.id();
         controller.leader().countTombstones(group);
         GroupStatus status = status(controller, group);
@@ -95,20 +106,28 @@ public final class GroupOperations {
         figures.setDelayed(report.delayedCount())
                 .setBehindKey(report.behindCount())
                 .setMissedTombstones(report.missedTombstones());
+        Failure unread = controller.readProblem(group);
+        if (unread != null) {
+            figures.setReadProblem(unread);
+        }
+        long deadlineMs = new ReadRules(controller.partition()).deadlineAfter(patienceMs);
+        long end = figures.getCommittedEnd();
+        LagSink answer =
+                (messages, millis) ->
+                        reply.answer(
+                                figures.setLag(
+                                                messages == UNKNOWN
+                                                        ? status.progress().lag()
+                                                        : messages)
+                                        .setLagMs(Math.max(0, millis))
+                                        .setLagIsBound(millis == UNKNOWN)
+                                        .build());
         new Explanations(controller, defined)
                 .addBlockedKeys(
                         report,
                         figures,
-                        () ->
-                                lag(
-                                        controller,
-                                        status,
-                                        0,
-                                        (messages, millis) ->
-                                                reply.answer(
-                                                        figures.setLag(messages)
-                                                                .setLagMs(millis)
-                                                                .build())));
+                        deadlineMs,
+                        () -> lag(controller, status, end, 0, deadlineMs, answer));
     }
 
     /** Returns the view of a group. If there is none, it reports the reason and returns null. */
@@ -118,9 +137,12 @@ public final class GroupOperations {
         if (report == null) {
             reply.fail(
                     controller.isLeading()
-                            ? Failures.of(
-                                    ErrorCode.UNAVAILABLE,
-                                    "the group is starting on " + controller.partition().place())
+                            ? controller
+                                    .channels()
+                                    .starting(
+                                            group,
+                                            "the group is starting on "
+                                                    + controller.partition().place())
                             : controller.notLeading());
         }
         return report;
@@ -130,18 +152,18 @@ public final class GroupOperations {
     @FunctionalInterface
     public interface LagSink {
         /**
-         * Takes the lag.
+         * Takes the lag. The age, or both figures, may be {@link #UNKNOWN}.
          *
          * @param messages that are not finished
-         * @param millis age of the oldest unfinished message; 0 if there is none or its age is
-         *     unknown
+         * @param millis age of the oldest unfinished message; 0 if there is none or the disk cannot
+         *     be read
          */
         void accept(long messages, long millis);
     }
 
     /**
      * The group's lag for metrics. The age may be some seconds old, so that frequent scrapes do not
-     * read the disk each time.
+     * read the disk each time. It never waits for the tier.
      *
      * @param none runs if the group has no status yet
      */
@@ -152,7 +174,8 @@ public final class GroupOperations {
             controller.oldestWritten().forget(group);
             none.run();
         } else {
-            lag(controller, status, METRICS_TOLERANCE_MS, then);
+            long end = controller.partition().log().committedEnd();
+            lag(controller, status, end, METRICS_TOLERANCE_MS, ReadRules.AT_ONCE, then);
         }
     }
 
@@ -162,30 +185,52 @@ public final class GroupOperations {
         return status == null ? 0 : status.counters().delivered();
     }
 
+    /**
+     * @param end the committed end at the time of the status; the log grows during a wait
+     */
     private static void lag(
-            ConsumerController controller, GroupStatus status, long toleranceMs, LagSink then) {
-        ReplicaLog log = controller.partition().log();
-        long unwritten = controller.partition().visible().hiddenFrom(status.progress().head());
-        long messages = Math.max(0, status.progress().lag() - unwritten);
+            ConsumerController controller,
+            GroupStatus status,
+            long end,
+            long toleranceMs,
+            long deadlineMs,
+            LagSink then) {
+        StreamController partition = controller.partition();
         long oldest = status.progress().oldestOutstanding();
-        if (messages == 0 || oldest >= log.committedEnd()) {
-            then.accept(messages, 0);
-            return;
+        new ReadRules(partition)
+                .hiddenFrom(
+                        status.progress().head(),
+                        deadlineMs,
+                        hidden -> {
+                            long growth = partition.log().committedEnd() - end;
+                            long messages =
+                                    Math.max(
+                                            0, status.progress().lag() + growth - hidden.orElse(0));
+                            if (hidden.isEmpty()) {
+                                then.accept(UNKNOWN, UNKNOWN);
+                            } else if (messages == 0 || oldest >= end) {
+                                then.accept(messages, 0);
+                            } else {
+                                controller
+                                        .oldestWritten()
+                                        .find(
+                                                status.group(),
+                                                oldest,
+                                                toleranceMs,
+                                                deadlineMs,
+                                                written ->
+                                                        then.accept(
+                                                                messages,
+                                                                age(controller, oldest, written)));
+                            }
+                        });
+    }
+
+    private static long age(ConsumerController controller, long offset, long writtenMs) {
+        if (writtenMs >= 0) {
+            return Math.max(0, controller.leader().wallMs() - writtenMs);
         }
-        controller
-                .oldestWritten()
-                .find(
-                        status.group(),
-                        oldest,
-                        toleranceMs,
-                        written ->
-                                then.accept(
-                                        messages,
-                                        written < 0
-                                                ? 0
-                                                : Math.max(
-                                                        0,
-                                                        controller.leader().wallMs() - written)));
+        return controller.partition().isTiered(offset) ? UNKNOWN : 0;
     }
 
     private static @Nullable GroupStatus status(ConsumerController controller, ObjectId group) {

@@ -128,7 +128,8 @@ public final class GroupSeek {
         }
     }
 
-    private void pause(GroupReport report, long searched) {
+    /** Keeps the results so far for the next request. */
+    private void remember(GroupReport report, long searched) {
         Map<ObjectId, Paused> all = controller.pausedSeeks;
         long endMs = controller.leader().nowMs() + PAUSE_MS;
         all.put(
@@ -144,6 +145,10 @@ public final class GroupSeek {
                 .partition()
                 .shard()
                 .schedule(PAUSE_MS, () -> all.values().removeIf(each -> each.endMs <= endMs));
+    }
+
+    private void pause(GroupReport report, long searched) {
+        remember(report, searched);
         reply.fail(
                 refusal(
                                 ErrorCode.LIMIT_EXCEEDED,
@@ -182,7 +187,9 @@ public final class GroupSeek {
      * unknown, so the steps over it double.
      */
     private void unreadable(long from, Failure failure) {
-        if (ErrorCode.of(failure.getCode()) == ErrorCode.STORAGE_DAMAGED) {
+        if (Failures.isOfTier(failure)) {
+            unreadableInTier(from, failure);
+        } else if (ErrorCode.of(failure.getCode()) == ErrorCode.STORAGE_DAMAGED) {
             long next = Math.min(target, from + damageStep);
             damaged += next - from;
             damageStep *= 2;
@@ -193,6 +200,27 @@ public final class GroupSeek {
             controller.partition().shard().schedule(BUSY_RETRY_MS, () -> search(from));
         } else {
             reply.fail(failure);
+        }
+    }
+
+    /** The bucket or the file may come back, so their delayed messages are not lost yet. */
+    private void unreadableInTier(long from, Failure failure) {
+        if (!keepsDelayed) {
+            move(from);
+            return;
+        }
+        GroupReport report = GroupOperations.report(controller, group, reply);
+        if (report != null) {
+            remember(report, from);
+            reply.fail(
+                    failure.toBuilder()
+                            .setMessage(
+                                    "the group has not moved, because its delayed messages cannot be searched: "
+                                            + failure.getMessage())
+                            .setAdvice(
+                                    failure.getAdvice()
+                                            + " Or skip the delayed messages with --drop-delayed.")
+                            .build());
         }
     }
 

@@ -211,7 +211,12 @@ final class LeadingMachine {
     boolean deliver(DeliveryPlan plan, DeliverySelection selection) {
         ConsumerStep step;
         try {
-            stored.machine().compacted(partition.visible().isSparse());
+            // A waiting offset without a record counts as skipped only if it may have had one.
+            stored.machine()
+                    .compacted(
+                            plan.fresh()
+                                    ? partition.visible().isSparse()
+                                    : RecordLookup.mayLackRecords(partition));
             step =
                     stored.machine()
                             .deliver(plan, selection.records(), selection.readTo(), clock.millis());

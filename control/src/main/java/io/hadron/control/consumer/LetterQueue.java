@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.consumer.ConsumerEffect.PublishDeadLetter;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -68,6 +69,10 @@ final class LetterQueue {
                     letter.origin().offset(),
                     letter.target(),
                     failure.getMessage());
+        }
+        if (failure.getCause().equals(FailureCause.TIER_WAIT.name())) {
+            // The read has paused already, and its download must be taken while it is cached.
+            return FIRST_RETRY_MS;
         }
         return (FIRST_RETRY_MS << Math.min(failures - 1, MAX_DOUBLINGS)) + spreadMs;
     }

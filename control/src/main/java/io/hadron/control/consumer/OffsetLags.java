@@ -1,9 +1,12 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
+import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.KafkaLag;
 import java.time.InstantSource;
 import java.util.Map;
@@ -26,8 +29,12 @@ public final class OffsetLags {
         this.clock = clock;
     }
 
-    /** Runs and answers on the partition's shard. A negative offset has no lag. */
-    public void measure(StreamController partition, long offset, Reply<KafkaLag> reply) {
+    /**
+     * Runs and answers on the partition's shard. A negative offset has no lag. Fails if the tier is
+     * late; a caller without patience gets the age -1 if only the age is missing.
+     */
+    public void measure(
+            StreamController partition, long offset, long patienceMs, Reply<KafkaLag> reply) {
         if (!partition.rest().hasFigures()) {
             reply.fail(partition.notServing());
             return;
@@ -39,39 +46,81 @@ public final class OffsetLags {
                         .setLowMark(ends.start())
                         .setEnd(ends.highWatermark());
         long from = Math.max(offset, ends.start());
-        if (offset >= 0 && from < lag.getEnd()) {
-            lag.setRecords(
-                    Math.max(
-                            0,
-                            partition.log().committedEnd()
-                                    - from
-                                    - partition.visible().hiddenFrom(from)));
-        }
-        if (lag.getRecords() == 0) {
+        if (offset < 0 || from >= lag.getEnd()) {
             reply.answer(lag.build());
-        } else {
-            written(
-                    partition,
-                    from,
-                    ms ->
-                            reply.answer(
-                                    lag.setAgeMs(ms < 0 ? 0 : Math.max(0, clock.millis() - ms))
-                                            .build()));
+            return;
         }
+        ReadRules reads = new ReadRules(partition);
+        long deadlineMs = reads.deadlineAfter(patienceMs);
+        reads.hiddenFrom(
+                from,
+                deadlineMs,
+                hidden -> {
+                    lag.setRecords(
+                            Math.max(0, partition.log().committedEnd() - from - hidden.orElse(0)));
+                    if (hidden.isEmpty()) {
+                        reply.fail(unknown(partition));
+                    } else if (lag.getRecords() == 0) {
+                        reply.answer(lag.build());
+                    } else {
+                        addAge(partition, from, deadlineMs, lag, reply);
+                    }
+                });
     }
 
-    private void written(StreamController partition, long offset, LongConsumer then) {
+    private void addAge(
+            StreamController partition,
+            long from,
+            long deadlineMs,
+            KafkaLag.Builder lag,
+            Reply<KafkaLag> reply) {
+        written(
+                partition,
+                from,
+                deadlineMs,
+                ms -> {
+                    if (ms >= 0 || !partition.isTiered(from)) {
+                        reply.answer(
+                                lag.setAgeMs(ms < 0 ? 0 : Math.max(0, clock.millis() - ms))
+                                        .build());
+                    } else if (deadlineMs == ReadRules.AT_ONCE) {
+                        reply.answer(lag.setAgeMs(-1).build());
+                    } else {
+                        reply.fail(unknown(partition));
+                    }
+                });
+    }
+
+    private static Failure unknown(StreamController partition) {
+        return Failures.tierWait(partition.place(), "the lag is not known yet");
+    }
+
+    private void written(
+            StreamController partition, long offset, long deadlineMs, LongConsumer then) {
         Place place = new Place(partition.log().group(), partition.intents().nextUnhidden(offset));
         Long known = writtenMs.get(place);
         if (known != null) {
             then.accept(known);
             return;
         }
+        if (partition.isTiered(offset)) {
+            new ReadRules(partition)
+                    .ask(
+                            deadlineMs,
+                            -1L,
+                            answer -> read(partition, place, answer::accept),
+                            then::accept);
+        } else {
+            read(partition, place, then);
+        }
+    }
+
+    private void read(StreamController partition, Place place, LongConsumer then) {
         new OldestWritten(partition, clock)
-                .find(
+                .read(
                         ANY_GROUP,
-                        offset,
-                        0,
+                        place.offset,
+                        place.offset,
                         ms -> {
                             if (writtenMs.size() >= MAX_REMEMBERED) {
                                 writtenMs.clear();

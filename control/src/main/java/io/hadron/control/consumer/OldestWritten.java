@@ -3,6 +3,7 @@ package io.hadron.control.consumer;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.batch.BatchTimes;
@@ -16,6 +17,9 @@ import java.util.function.LongConsumer;
  * cached, since a lookup may read from disk. Shard thread only.
  */
 final class OldestWritten {
+    /** Longer than the usual interval of scrapes. */
+    private static final long TIER_TOLERANCE_MS = 90_000;
+
     private record Known(long base, long last, long writtenMs, long askedMs) {}
 
     private final StreamController partition;
@@ -32,10 +36,11 @@ final class OldestWritten {
      *
      * @param offset of the group's oldest unfinished message
      * @param toleranceMs how old a cached answer for an earlier offset may be
+     * @param deadlineMs the end of the wait for the tier
      * @param then gets milliseconds since 1970, or -1 if the time cannot be found now; called at
      *     once if no read is needed
      */
-    void find(ObjectId group, long offset, long toleranceMs, LongConsumer then) {
+    void find(ObjectId group, long offset, long toleranceMs, long deadlineMs, LongConsumer then) {
         Known known = byGroup.get(group);
         long now = clock.millis();
         if (known != null
@@ -44,14 +49,32 @@ final class OldestWritten {
             then.accept(known.writtenMs);
             return;
         }
-        read(group, offset, offset, then);
+        if (!partition.isTiered(offset)) {
+            read(group, offset, offset, then);
+            return;
+        }
+        // A group that moves through the tier would never have an age without the previous answer.
+        long previous =
+                known != null
+                                && toleranceMs > 0
+                                && offset >= known.base
+                                && now - known.askedMs < TIER_TOLERANCE_MS
+                        ? known.writtenMs
+                        : -1;
+        new ReadRules(partition)
+                .ask(
+                        deadlineMs,
+                        previous,
+                        answer -> read(group, offset, offset, answer::accept),
+                        then::accept);
     }
 
     /** Skips batches without records: they may be far older than the next message. */
-    private void read(ObjectId group, long from, long offset, LongConsumer then) {
+    void read(ObjectId group, long from, long offset, LongConsumer then) {
         partition.read(
                 partition.intents().nextUnhidden(offset),
                 1,
+                new ReadRules(partition).ownTeam(),
                 result -> {
                     if (!(result instanceof ReadResult.Batches found)
                             || found.batches().isEmpty()) {

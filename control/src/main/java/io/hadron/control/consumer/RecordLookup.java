@@ -4,6 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordView;
@@ -33,6 +34,11 @@ final class RecordLookup {
         static final Found ABSENT = new Found("", 0, true);
     }
 
+    /** Whether records may have been removed from the middle of the log. The tier removes none. */
+    static boolean mayLackRecords(StreamController partition) {
+        return partition.spec().isEverCompacted() || partition.visible().mayHaveLost();
+    }
+
     static void find(
             StreamController partition,
             long offset,
@@ -60,10 +66,12 @@ final class RecordLookup {
             int maxBytes,
             Consumer<List<StoredBatch>> action,
             Consumer<Failure> failed) {
+        ReadRules reads = new ReadRules(partition);
         boolean _ =
                 partition.read(
                         from,
                         maxBytes,
+                        reads.ownTeam(),
                         result -> {
                             switch (result) {
                                 case ReadResult.Batches(List<StoredBatch> batches) -> {
@@ -77,18 +85,8 @@ final class RecordLookup {
                                 case ReadResult.Overloaded busy ->
                                         failed.accept(
                                                 Failures.of(ErrorCode.OVERLOADED, busy.what()));
-                                case ReadResult.TierWait busy ->
-                                        failed.accept(
-                                                Failures.of(ErrorCode.OVERLOADED, busy.what()));
-                                case ReadResult.Damaged bad ->
-                                        failed.accept(
-                                                Failures.of(
-                                                        ErrorCode.STORAGE_DAMAGED,
-                                                        partition.place()
-                                                                + " at offset "
-                                                                + bad.offset()
-                                                                + ": "
-                                                                + bad.what()));
+                                case ReadResult.TierWait wait -> failed.accept(reads.failure(wait));
+                                case ReadResult.Damaged bad -> failed.accept(reads.failure(bad));
                             }
                         });
     }

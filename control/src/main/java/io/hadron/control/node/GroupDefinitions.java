@@ -6,6 +6,7 @@ import io.hadron.control.courier.BatchCourier;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.StartSearches;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
@@ -45,6 +46,7 @@ public final class GroupDefinitions implements GroupDirectory {
     private final NodeId self;
     private final Partitions partitions;
     private final BatchCourier courier;
+    private final StartSearches starts = new StartSearches(this::exists);
 
     public GroupDefinitions(
             NodeId self,
@@ -82,7 +84,7 @@ public final class GroupDefinitions implements GroupDirectory {
             if (known.contains(group.id())) {
                 configure.accept(partition.firstOffset());
             } else {
-                resolveStart(partition, startOn(view, partition, group), configure);
+                resolveStart(partition, group.id(), startOn(view, partition, group), configure);
             }
         }
     }
@@ -100,15 +102,20 @@ public final class GroupDefinitions implements GroupDirectory {
                 : Objects.requireNonNull(view.stream(group.streamId())).copy().startOf(group);
     }
 
-    private static void resolveStart(
-            StreamController partition, StartPosition start, Consumer<Long> then) {
+    @Override
+    public @Nullable Failure startProblem(StreamController partition, ObjectId group) {
+        return starts.problem(partition, group);
+    }
+
+    private void resolveStart(
+            StreamController partition, ObjectId group, StartPosition start, Consumer<Long> then) {
         long low = partition.firstOffset();
         long end = partition.log().committedEnd();
         switch (start) {
             case StartPosition.First _ -> then.accept(low);
             case StartPosition.Latest _ -> then.accept(end);
             case StartPosition.AtOffset at -> then.accept(Math.clamp(at.offset(), low, end));
-            case StartPosition.AtTime at -> partition.offsetForTime(at.timeMs(), then);
+            case StartPosition.AtTime at -> starts.find(partition, group, at.timeMs(), then);
         }
     }
 

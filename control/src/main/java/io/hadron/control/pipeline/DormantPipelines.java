@@ -67,6 +67,7 @@ public record DormantPipelines(PipelineDriver driver, StreamController partition
     private PipelineFigures figures(PipelineView view) {
         return PipelineWire.figures(view, partition.clock().millis())
                 .setPartition(partition.place().index())
+                .setLagIsBound(PipelineBacklog.isBound(view, partition))
                 .setLag(PipelineBacklog.lag(view, partition))
                 .build();
     }

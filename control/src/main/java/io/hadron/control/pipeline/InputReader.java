@@ -3,6 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.PipelineView;
@@ -83,6 +84,7 @@ final class InputReader {
                 partition.read(
                         first,
                         partition.log().sizes().messageBytes() / READ_SHARE,
+                        new ReadRules(partition).ownTeam(),
                         result -> {
                             busy = false;
                             boolean _ = writer.change(() -> arrived(first, end, result));
@@ -109,6 +111,9 @@ final class InputReader {
         } else if (result instanceof ReadResult.Batches(List<StoredBatch> batches)
                 && !batches.isEmpty()) {
             receiver.covered(first, scan(first, end, batches, view));
+        } else if (result instanceof ReadResult.TierWait wait) {
+            problem = new ReadRules(partition).failure(wait).getMessage();
+            pause(RETRY_MS);
         } else if (result instanceof ReadResult.Damaged bad) {
             problem =
                     partition.place()

@@ -1,6 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.VisibleRecords;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
@@ -33,15 +34,22 @@ record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
 
     /** Returns the records of the input that a pipeline has not looked at. */
     static long lag(PipelineView view, StreamController partition) {
-        long lag =
-                partition.log().committedEnd()
-                        - view.head()
-                        - partition.visible().hiddenFrom(view.head());
+        VisibleRecords visible = partition.visible();
+        long hidden =
+                visible.knownHiddenFrom(view.head())
+                        .orElseGet(() -> visible.hiddenFrom(view.head()));
+        long lag = partition.log().committedEnd() - view.head() - hidden;
         lag +=
                 view.undecided().entrySet().stream()
                         .mapToLong(range -> range.getValue() - range.getKey())
                         .sum();
         return Math.max(0, lag);
+    }
+
+    /** Whether the lag is only an upper bound, because the tier has not answered yet. */
+    static boolean isBound(PipelineView view, StreamController partition) {
+        return partition.isTiered(view.head())
+                && partition.visible().knownHiddenFrom(view.head()).isEmpty();
     }
 
     private static ObjectBacklog.Builder of(PipelineView view) {

@@ -2,6 +2,8 @@ package io.hadron.control.pipeline;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
+import io.hadron.control.stream.ReadRules;
+import io.hadron.control.stream.StartSearches;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectId;
@@ -43,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * comes when the state that it tells is committed. Shard thread only.
  */
 public final class PipelineOperations {
+    private static final long TIER_PATIENCE_MS = 1_000;
+
     /** A request unpacks instances with about 50,000 items at most. */
     static final long LIST_BYTES_PER_REQUEST = 8 << 20;
 
@@ -50,11 +54,15 @@ public final class PipelineOperations {
 
     private static final int SCANNED_PER_REQUEST = 4_000;
 
+    final StartSearches starts;
     private final PipelineWriter writer;
     private final Function<ObjectId, @Nullable String> problems;
 
     PipelineOperations(PipelineWriter writer, Function<ObjectId, @Nullable String> problems) {
         this.writer = writer;
+        this.starts =
+                new StartSearches(
+                        id -> !writer.isEnded() && writer.metadata().pipeline(id) != null);
         this.problems = problems;
     }
 
@@ -64,6 +72,14 @@ public final class PipelineOperations {
                 writer.isEnded() || at.getPipeline() < 1
                         ? null
                         : writer.view.pipeline(new ObjectId(at.getPipeline()));
+        Failure unstarted =
+                view != null || at.getPipeline() < 1
+                        ? null
+                        : starts.problem(writer.partition, new ObjectId(at.getPipeline()));
+        if (unstarted != null) {
+            // Workers keep trying after this code, so they go on when a damaged file is back.
+            return unstarted.toBuilder().setCode(ErrorCode.UNAVAILABLE.number()).build();
+        }
         return view != null && view.graph().revision() >= at.getRevision()
                 ? null
                 : Failures.of(
@@ -117,6 +133,18 @@ public final class PipelineOperations {
     // ------------------------------------------------------------------ questions
 
     public void figures(PipelineAt at, Reply<PipelineFigures> reply) {
+        PipelineView view =
+                refusal(at) == null ? writer.view.pipeline(new ObjectId(at.getPipeline())) : null;
+        if (view != null && PipelineBacklog.isBound(view, writer.partition)) {
+            ReadRules reads = new ReadRules(writer.partition);
+            reads.hiddenFrom(
+                    view.head(), reads.deadlineAfter(TIER_PATIENCE_MS), _ -> figuresNow(at, reply));
+        } else {
+            figuresNow(at, reply);
+        }
+    }
+
+    private void figuresNow(PipelineAt at, Reply<PipelineFigures> reply) {
         serve(
                 at,
                 reply,
@@ -145,6 +173,7 @@ public final class PipelineOperations {
         writer.step(new PipelineInput.EndBackOffs(id, now));
         return PipelineWire.figures(view, now)
                 .setPartition(partition.place().index())
+                .setLagIsBound(PipelineBacklog.isBound(view, partition))
                 .setLag(PipelineBacklog.lag(view, partition))
                 .setProblem(Objects.requireNonNullElse(problems.apply(id), ""))
                 .build();

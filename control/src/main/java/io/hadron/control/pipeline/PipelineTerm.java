@@ -181,8 +181,11 @@ public final class PipelineTerm {
             case StartPosition.AtOffset at ->
                     define(info.id(), Math.clamp(at.offset(), low, partition.log().committedEnd()));
             case StartPosition.AtTime at ->
-                    partition.offsetForTime(
-                            at.timeMs(), start -> writer.change(() -> define(info.id(), start)));
+                    operations.starts.find(
+                            partition,
+                            info.id(),
+                            at.timeMs(),
+                            start -> writer.change(() -> define(info.id(), start)));
         }
     }
 

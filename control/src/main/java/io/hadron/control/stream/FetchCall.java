@@ -6,6 +6,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
@@ -26,11 +27,18 @@ public final class FetchCall implements PartitionReader {
     private final Reply<FetchResponse> reply;
     private final FetchRequest request;
     private @Nullable ShardTimer timer;
+    private Team team = Team.UNLIMITED;
 
     public FetchCall(StreamController partition, FetchRequest request, Reply<FetchResponse> reply) {
         this.partition = partition;
         this.reply = reply;
         this.request = request;
+    }
+
+    /** Sets the team whose share of the tier's reads this call uses. */
+    public FetchCall by(Team caller) {
+        team = caller;
+        return this;
     }
 
     public void start() {
@@ -85,7 +93,7 @@ public final class FetchCall implements PartitionReader {
             return;
         }
         int maxBytes = Math.clamp(Integer.toUnsignedLong(request.getMaxBytes()), 1, MAX_BYTES);
-        partition.visible().read(request.getOffset(), maxBytes, this::answer);
+        partition.visible().read(request.getOffset(), maxBytes, team, this::answer);
     }
 
     private void answer(ReadResult result) {
@@ -105,17 +113,9 @@ public final class FetchCall implements PartitionReader {
                                     partition.log().committedEnd()));
             case ReadResult.Overloaded overloaded ->
                     failed(Failures.of(ErrorCode.OVERLOADED, overloaded.what()));
-            case ReadResult.TierWait overloaded ->
-                    failed(Failures.of(ErrorCode.OVERLOADED, overloaded.what()));
-            case ReadResult.Damaged damaged ->
-                    failed(
-                            Failures.of(
-                                    ErrorCode.STORAGE_DAMAGED,
-                                    partition.place()
-                                            + " at offset "
-                                            + damaged.offset()
-                                            + ": "
-                                            + damaged.what()));
+            // The download goes on, so a repeated request gets the batches.
+            case ReadResult.TierWait wait -> failed(new ReadRules(partition).failure(wait));
+            case ReadResult.Damaged damaged -> failed(new ReadRules(partition).failure(damaged));
         }
     }
 

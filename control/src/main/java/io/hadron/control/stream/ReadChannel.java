@@ -4,6 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.partition.Intent;
 import io.hadron.proto.ErrorCode;
@@ -40,6 +41,10 @@ public final class ReadChannel implements PartitionReader {
     private boolean noticeQueued;
     private long noticedAt = -1;
     private @Nullable Long originBefore;
+    private long readMs;
+
+    /** Exists while the reader waits for the tier. */
+    private @Nullable WaitNotices waiting;
 
     public ReadChannel(
             StreamController partition,
@@ -158,7 +163,13 @@ public final class ReadChannel implements PartitionReader {
             waitingForSocket = true;
         } else {
             reading = true;
-            partition.visible().read(next, (int) Math.min(allowedBytes, PUSH_BYTES), this::push);
+            if (partition.tier() != null) {
+                readMs = partition.clock().millis();
+            }
+            Team team = new ReadRules(partition).teamOf(feed.caller());
+            partition
+                    .visible()
+                    .read(next, (int) Math.min(allowedBytes, PUSH_BYTES), team, this::push);
         }
     }
 
@@ -222,20 +233,24 @@ public final class ReadChannel implements PartitionReader {
                                     next,
                                     Math.max(deleted.firstOffset(), partition.firstOffset()),
                                     partition.log().committedEnd()));
-            case ReadResult.Overloaded _, ReadResult.TierWait _ -> pause();
-            case ReadResult.Damaged damaged ->
-                    failed(
-                            Failures.of(
-                                    ErrorCode.STORAGE_DAMAGED,
-                                    partition.place()
-                                            + " at offset "
-                                            + damaged.offset()
-                                            + ": "
-                                            + damaged.what()));
+            case ReadResult.Overloaded _ -> pause();
+            case ReadResult.TierWait wait -> tell(wait);
+            case ReadResult.Damaged damaged -> failed(new ReadRules(partition).failure(damaged));
         }
         if (!pumping) { // the result came from disk; for results from memory the loop in pump() is
             // still running
             pump();
+        }
+    }
+
+    /** Clients of all versions take a push without batches. */
+    private void tell(ReadResult.TierWait wait) {
+        if (waiting == null) {
+            waiting = new WaitNotices(readMs);
+        }
+        if (!closed && waiting.take(partition.clock().millis())) {
+            String cause = new ReadRules(partition).failure(wait).getMessage();
+            feed.push(header(next).setWait(cause).build(), List.of());
         }
     }
 
@@ -264,6 +279,7 @@ public final class ReadChannel implements PartitionReader {
         }
         ReadPush header = header(batches.getLast().lastOffset() + 1).build();
         credit -= bytes;
+        waiting = null;
         if (!SystemStreams.contains(partition.place().name())) {
             partition
                     .traffic()

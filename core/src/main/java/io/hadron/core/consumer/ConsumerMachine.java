@@ -191,6 +191,12 @@ public final class ConsumerMachine {
         }
     }
 
+    /** Whether a plan still waits for its records. A seek ends the plan of its group. */
+    public boolean isOpen(DeliveryPlan plan) {
+        GroupLeader group = leader == null ? null : leader.ofGroup(plan.group());
+        return group != null && plan.equals(group.openPlan());
+    }
+
     /**
      * Ends a plan whose offsets below {@code end} belong to an open transaction, and parks them.
      */

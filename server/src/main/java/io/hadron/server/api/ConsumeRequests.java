@@ -87,7 +87,8 @@ final class ConsumeRequests {
                                     header.getReportsTakes(),
                                     header.getKnowsAsides(),
                                     Integer.toUnsignedLong(header.getPullBytes()),
-                                    header.getTakesRuns()));
+                                    header.getTakesRuns(),
+                                    header.getKnowsWaits()));
                 });
     }
 

@@ -92,7 +92,9 @@ public final class DataOperations {
             TABLE.row("OFFSET", OffsetRequest.parser())
                     .needs(request -> Needs.partition(Right.VIEW, request.getGroup()))
                     .unaudited()
-                    .atOnce((node, call) -> node.read.offset(call.request(), call.reply()));
+                    .atOnce((node, call) ->
+                            node.read.offset(
+                                    call.request(), call.connection().team(), call.reply()));
 
     public static final Unary<FetchRequest, FetchResponse> FETCH =
             TABLE.row("FETCH", FetchRequest.parser())
@@ -243,7 +245,9 @@ public final class DataOperations {
             throws RequestFailure {
         Needs needs = fetching(call.request());
         node.read.fetch(
-                call.request(), call.checkpoint().atAnswer(FETCH.name(), needs, call.reply()));
+                call.request(),
+                call.connection().team(),
+                call.checkpoint().atAnswer(FETCH.name(), needs, call.reply()));
     }
 
     private static Needs working(StageOpenRequest request) {

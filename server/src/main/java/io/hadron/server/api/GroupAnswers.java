@@ -12,6 +12,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerInput;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -52,6 +54,9 @@ import java.util.function.Supplier;
 
 /** Answers requests on consumer groups, and requests to trim a partition. */
 final class GroupAnswers {
+    /** The wait for the tier in one request. Clients give up on a node after three seconds. */
+    private static final long TIER_PATIENCE_MS = 1_000;
+
     private final NodeId self;
     private final Supplier<MetadataView> metadata;
     private final FreshMetadata fresh;
@@ -80,6 +85,7 @@ final class GroupAnswers {
     GroupListResponse list(GroupListRequest request, Guard guard)
             throws RequestFailure, InterruptedException {
         GroupListResponse.Builder response = GroupListResponse.newBuilder();
+        long begunNanos = System.nanoTime();
         for (GroupInfo group : metadata.get().groups()) {
             String namespace = group.name().namespace().value();
             // The right comes first, or the time would tell whether a hidden name exists.
@@ -87,7 +93,8 @@ final class GroupAnswers {
                     && !group.name().name().isOwned()
                     && (request.getNamespace().isEmpty()
                             || request.getNamespace().equals(namespace))) {
-                response.addGroups(info(group));
+                long spentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
+                response.addGroups(info(group, Map.of(), TIER_PATIENCE_MS - spentMs));
             }
         }
         return response.build();
@@ -145,7 +152,11 @@ final class GroupAnswers {
                                                         reply.answer(true);
                                                     },
                                                     reply::fail));
-                            ReadRequests.resolve(consumers.partition(), start, seek::to);
+                            ReadRequests.resolve(
+                                    consumers.partition(),
+                                    start,
+                                    new ReadRules(consumers.partition()).ownTeam(),
+                                    Reply.of(seek::to, reply::fail));
                         });
         return moved.toBuilder().addAllSeeks(reports).build();
     }
@@ -241,20 +252,38 @@ final class GroupAnswers {
         long earlier = partition.firstOffset();
         if (!partition.isServing()) {
             reply.fail(partition.notServing());
-        } else if (partition.spec().isDense()) {
+        } else if (partition.spec().isDense() || partition.tier() != null) {
             // By the time of the answer, the groups have forgotten the deleted messages.
             long start =
                     Math.max(earlier, Math.min(before, new KafkaOffsets(partition).lastStable()));
             List<NamingText> warnings = trimmed(partition, before, earlier, start).warnings();
-            partition
-                    .start()
-                    .raise(
-                            before,
-                            Reply.of(
-                                    mark -> reply.answer(new Trimmed(mark, warnings)),
-                                    reply::fail));
+            if (partition.spec().isDense()) {
+                partition
+                        .start()
+                        .raise(
+                                before,
+                                Reply.of(
+                                        mark -> reply.answer(new Trimmed(mark, warnings)),
+                                        reply::fail));
+            } else {
+                // Only whole batches go, so the warnings may count too many.
+                partition.trim(
+                        before,
+                        Reply.of(
+                                mark ->
+                                        reply.answer(
+                                                mark > earlier
+                                                        ? new Trimmed(mark, warnings)
+                                                        : trimmed(
+                                                                partition, before, earlier, mark)),
+                                reply::fail));
+            }
         } else {
-            partition.trim(before, mark -> reply.answer(trimmed(partition, before, earlier, mark)));
+            partition.trim(
+                    before,
+                    Reply.of(
+                            mark -> reply.answer(trimmed(partition, before, earlier, mark)),
+                            reply::fail));
         }
     }
 
@@ -285,7 +314,7 @@ final class GroupAnswers {
     /** The group with its figures for every partition that this node leads. */
     io.hadron.proto.wire.GroupInfo info(GroupInfo group)
             throws RequestFailure, InterruptedException {
-        return info(group, Map.of());
+        return info(group, Map.of(), TIER_PATIENCE_MS);
     }
 
     /**
@@ -310,16 +339,21 @@ final class GroupAnswers {
             ErrorCode code = ErrorCode.of(failure.getCode());
             // Clients repeat a refused seek, but give up on an unanswered one.
             boolean refused = onlyPartition >= 0 && !begun.get() && code != ErrorCode.TIMEOUT;
-            if (code == null || !code.retryable() || refused) {
+            if (code == null || !code.retryable() || refused || Failures.isOfTier(failure)) {
                 throw new RequestFailure(failure);
             }
         }
-        return GroupListResponse.newBuilder().addGroups(info(group, done.failures())).build();
+        // A seek asks each partition in turn, and then describes the group.
+        long patienceMs = onlyPartition < 0 ? TIER_PATIENCE_MS : 0;
+        return GroupListResponse.newBuilder()
+                .addGroups(info(group, done.failures(), patienceMs))
+                .build();
     }
 
-    private io.hadron.proto.wire.GroupInfo info(GroupInfo group, Map<Integer, Failure> without)
+    private io.hadron.proto.wire.GroupInfo info(
+            GroupInfo group, Map<Integer, Failure> without, long patienceMs)
             throws RequestFailure, InterruptedException {
-        GroupRound<GroupPartition> figures = rounds.figures(group, -1);
+        GroupRound<GroupPartition> figures = rounds.figures(group, -1, patienceMs);
         return GroupWire.info(
                 group, metadata.get().stream(group.streamId()), figures.without(without));
     }

@@ -58,6 +58,12 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
         /** Collects the group's figures. Dormant partitions answer without waking. */
         GroupRound<GroupPartition> figures(GroupInfo group, int onlyPartition)
                 throws RequestFailure, InterruptedException {
+            return figures(group, onlyPartition, 0);
+        }
+
+        /** As above, and waits up to this time for the lag of records in the tier. */
+        GroupRound<GroupPartition> figures(GroupInfo group, int onlyPartition, long patienceMs)
+                throws RequestFailure, InterruptedException {
             return round(
                     group,
                     onlyPartition,
@@ -66,7 +72,8 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
                                     controller,
                                     false,
                                     (consumers, reply) ->
-                                            GroupOperations.figures(consumers, group, reply)));
+                                            GroupOperations.figures(
+                                                    consumers, group, patienceMs, reply)));
         }
 
         private <T> GroupRound<T> round(

@@ -4,11 +4,15 @@ import com.google.protobuf.ByteString;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
+import io.hadron.control.share.Team;
 import io.hadron.control.stream.FetchCall;
+import io.hadron.control.stream.PartitionTier;
 import io.hadron.control.stream.ReadChannel;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.FetchRequest;
 import io.hadron.proto.wire.FetchResponse;
 import io.hadron.proto.wire.OffsetRequest;
@@ -22,13 +26,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers requests of readers without a consumer group, on the partition's shard. */
 public record ReadRequests(PartitionLookup lookup) {
-    void fetch(FetchRequest header, Reply<FetchResponse> reply) throws RequestFailure {
+    private static final long COUNT_PATIENCE_MS = 500;
+
+    void fetch(FetchRequest header, Team team, Reply<FetchResponse> reply) throws RequestFailure {
         StreamController partition = lookup.partition(header.getGroup());
-        FetchCall call = new FetchCall(partition, header, reply);
+        FetchCall call = new FetchCall(partition, header, reply).by(team);
         partition.shard().execute(call::start);
     }
 
-    void offset(OffsetRequest header, Reply<OffsetResponse> reply) throws RequestFailure {
+    void offset(OffsetRequest header, Team team, Reply<OffsetResponse> reply)
+            throws RequestFailure {
         lookup.wakeAhead(header.getGroup());
         StreamController partition = lookup.consult(header.getGroup());
         partition
@@ -41,11 +48,39 @@ public record ReadRequests(PartitionLookup lookup) {
                     resolve(
                             partition,
                             header.getStart(),
-                            offset -> reply.answer(offsets(partition, offset, header)));
+                            team,
+                            Reply.of(
+                                    offset -> count(partition, offset, header, reply),
+                                    reply::fail));
                 });
     }
 
-    private static OffsetResponse offsets(
+    /** Leaves the count out if the tier is late, as older nodes always do. */
+    private static void count(
+            StreamController partition,
+            long offset,
+            OffsetRequest request,
+            Reply<OffsetResponse> reply) {
+        if (offset >= partition.log().committedEnd()) {
+            reply.answer(offsets(partition, offset, request).setHidden(0).build());
+            return;
+        }
+        // Readers of new records ask for the origins, and clients ask partition by partition.
+        PartitionTier tier = partition.tier();
+        boolean waits =
+                tier != null && !request.getWithOrigins() && tier.status().problem() == null;
+        ReadRules reads = new ReadRules(partition);
+        reads.hiddenFrom(
+                Math.max(offset, partition.firstOffset()),
+                reads.deadlineAfter(waits ? COUNT_PATIENCE_MS : 0),
+                hidden -> {
+                    OffsetResponse.Builder response = offsets(partition, offset, request);
+                    hidden.ifPresent(response::setHidden);
+                    reply.answer(response.build());
+                });
+    }
+
+    private static OffsetResponse.Builder offsets(
             StreamController partition, long offset, OffsetRequest request) {
         long firstOffset = partition.firstOffset();
         long end = partition.log().committedEnd();
@@ -64,21 +99,20 @@ public record ReadRequests(PartitionLookup lookup) {
                                                 .encode())
                                 : ByteString.EMPTY)
                 .setMirror(partition.spec().isMirror())
-                .setCommittedEnd(end)
-                .setHidden(
-                        offset >= end
-                                ? 0
-                                : partition.visible().hiddenFrom(Math.max(offset, firstOffset)))
-                .build();
+                .setCommittedEnd(end);
     }
 
-    /** Finds the offset of a start position. Calls back on the shard. */
-    public static void resolve(StreamController partition, Start start, Consumer<Long> then) {
+    /**
+     * Finds the offset of a start position. Calls back on the shard. Only the search for a time can
+     * fail.
+     */
+    public static void resolve(
+            StreamController partition, Start start, Team team, Reply<Long> then) {
         switch (start.getPosition()) {
-            case FIRST, UNRECOGNIZED -> then.accept(partition.firstOffset());
-            case LATEST -> then.accept(partition.log().committedEnd());
-            case OFFSET -> then.accept(start.getValue());
-            case TIME -> partition.offsetForTime(start.getValue(), then);
+            case FIRST, UNRECOGNIZED -> then.answer(partition.firstOffset());
+            case LATEST -> then.answer(partition.log().committedEnd());
+            case OFFSET -> then.answer(start.getValue());
+            case TIME -> partition.offsetForTime(start.getValue(), team, then);
         }
     }
 
@@ -96,14 +130,14 @@ public record ReadRequests(PartitionLookup lookup) {
                     }
                     Long origin = header.hasOriginBefore() ? header.getOriginBefore() : null;
                     long credit = Integer.toUnsignedLong(header.getCreditBytes());
-                    resolve(
-                            partition,
-                            header.getStart(),
+                    Consumer<Long> open =
                             from ->
                                     reader.open(
                                             new ReadChannel(partition, feed, from, credit)
                                                     .after(origin)
-                                                    .skipsUndecided(header.getSkipUndecided())));
+                                                    .skipsUndecided(header.getSkipUndecided()));
+                    Team team = new ReadRules(partition).teamOf(feed.caller());
+                    resolve(partition, header.getStart(), team, Reply.of(open, reader::refuse));
                 });
     }
 
@@ -118,6 +152,13 @@ public record ReadRequests(PartitionLookup lookup) {
         private Reader(StreamController partition, Feed<ReadOpened, ReadPush> feed) {
             this.partition = partition;
             this.feed = feed;
+        }
+
+        void refuse(Failure failure) {
+            if (!closed) {
+                closed = true;
+                feed.end(failure);
+            }
         }
 
         void open(ReadChannel opened) {
@@ -147,10 +188,11 @@ public record ReadRequests(PartitionLookup lookup) {
             partition
                     .shard()
                     .execute(() -> {
+                        boolean refused = closed;
                         closed = true;
                         if (channel != null) {
                             channel.close();
-                        } else if (!lost) { // the open request still waits
+                        } else if (!lost && !refused) { // the open request still waits
                             feed.end(
                                     Failures.of(
                                             ErrorCode.UNKNOWN_CHANNEL,

@@ -55,8 +55,10 @@ final class GroupLagCollector implements MultiCollector {
                             "stream",
                             lag.stream());
             messages.dataPoint(new GaugeDataPointSnapshot(lag.messages(), labels, null));
-            seconds.dataPoint(
-                    new GaugeDataPointSnapshot(lag.millis() / MILLIS_PER_SECOND, labels, null));
+            if (lag.millis() >= 0) {
+                seconds.dataPoint(
+                        new GaugeDataPointSnapshot(lag.millis() / MILLIS_PER_SECOND, labels, null));
+            }
         }
         GaugeSnapshot omitted =
                 GaugeSnapshot.builder()
@@ -83,7 +85,7 @@ final class GroupLagCollector implements MultiCollector {
                 one.group(),
                 "",
                 one.messages() + other.messages(),
-                Math.max(one.millis(), other.millis()));
+                GroupLag.older(one.millis(), other.millis()));
     }
 
     private static NodeFigures.Row row(GroupLag lag) {
@@ -93,7 +95,9 @@ final class GroupLagCollector implements MultiCollector {
         return new NodeFigures.Row(
                 "Group/" + lag.namespace() + "/" + lag.group(),
                 Map.of(),
-                Map.of("lag", lag.messages(), "lagMs", lag.millis()),
+                lag.millis() < 0
+                        ? Map.of("lag", lag.messages())
+                        : Map.of("lag", lag.messages(), "lagMs", lag.millis()),
                 partitions);
     }
 

@@ -109,6 +109,9 @@ public final class PipelineCollector implements MultiCollector {
                             part.getPartition(),
                             Map.of("started", part.getStarted(), "done", part.getDone()));
         }
+        if (pipeline.getValue().stream().anyMatch(PipelineFigures::getLagIsBound)) {
+            row.gauges().remove("lag");
+        }
         return row;
     }
 

@@ -35,11 +35,13 @@ final class PipelineGauges {
         // A wait must not trigger alerts on missing workers or old tasks.
         Map<Labels, List<StageFigures>> worked = new HashMap<>(stages);
         worked.values().removeIf(parts -> parts.stream().noneMatch(PipelineGauges::needsWorker));
+        Map<Labels, List<PipelineFigures>> counted = new HashMap<>(pipelines);
+        counted.values().removeIf(parts -> parts.stream().anyMatch(PipelineFigures::getLagIsBound));
         return List.of(
                 sum(
                         "hadron_pipeline_lag_events",
                         "Records of the input that a pipeline has not looked at",
-                        pipelines,
+                        counted,
                         PipelineFigures::getLag),
                 sum(
                         "hadron_pipeline_open_instances",

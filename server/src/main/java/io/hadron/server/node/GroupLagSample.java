@@ -72,7 +72,8 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
         List<GroupLag> lags = new ArrayList<>(kafka.lags());
         questions.forEach((group, question) -> {
             List<Lag> parts = question.getNow(List.of());
-            if (!parts.isEmpty()) {
+            if (!parts.isEmpty()
+                    && parts.stream().noneMatch(part -> part.messages == GroupOperations.UNKNOWN)) {
                 lags.add(sum(group, parts));
             }
         });
@@ -107,7 +108,7 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
                 group.name().name().value(),
                 group.spec().stream().value(),
                 parts.stream().mapToLong(Lag::messages).sum(),
-                parts.stream().mapToLong(Lag::millis).max().orElse(0),
+                parts.stream().mapToLong(Lag::millis).reduce(0, GroupLag::older),
                 parts.stream()
                         .collect(Collectors.toMap(Lag::partition, Lag::delivered, Math::max)));
     }

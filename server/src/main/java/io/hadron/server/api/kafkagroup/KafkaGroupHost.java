@@ -123,7 +123,7 @@ public final class KafkaGroupHost {
         } while (all.getNext() != 0);
         KafkaLagRound round = new KafkaLagRound(metadata.get());
         all.getGroupsBuilderList().forEach(round::add);
-        round.ask(nodes, SCRAPE_MS);
+        round.ask(nodes, SCRAPE_MS, 0);
         return all.getGroupsList().stream()
                 .flatMap(group ->
                         group.getStreamsList().stream()
@@ -145,6 +145,6 @@ public final class KafkaGroupHost {
                         name.toString(),
                         name.relative(positions.getStream()),
                         parts.stream().mapToLong(KafkaLag::getRecords).sum(),
-                        parts.stream().mapToLong(KafkaLag::getAgeMs).max().orElse(0)));
+                        parts.stream().mapToLong(KafkaLag::getAgeMs).reduce(0, GroupLag::older)));
     }
 }

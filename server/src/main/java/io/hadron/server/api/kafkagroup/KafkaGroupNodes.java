@@ -4,6 +4,7 @@ import io.hadron.control.consumer.OffsetLags;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
@@ -99,7 +100,9 @@ public final class KafkaGroupNodes {
                 case ORDER_NOT_SET ->
                         response.addAllLags(
                                 ShardCalls.await(
-                                        request.getLagsList().stream().map(this::lag).toList()));
+                                        request.getLagsList().stream()
+                                                .map(each -> lag(each, request.getTierPatienceMs()))
+                                                .toList()));
             }
         } catch (RequestFailure e) {
             response.setFailure(e.failure());
@@ -140,7 +143,7 @@ public final class KafkaGroupNodes {
         return group.getSerializedSize();
     }
 
-    private CompletableFuture<KafkaLag> lag(KafkaLagQuestion question) {
+    private CompletableFuture<KafkaLag> lag(KafkaLagQuestion question, long patienceMs) {
         StreamController partition = lookup.partitions().peek(question.getGroup());
         if (partition == null || !partition.rest().isStandIn()) {
             var _ = lookup.partitions().consult(question.getGroup());
@@ -153,7 +156,7 @@ public final class KafkaGroupNodes {
                         partition.shard(),
                         reply -> {
                             if (question.getBeforeTerm() == 0) {
-                                measure(partition, question.getStart(), reply);
+                                measure(partition, question.getStart(), patienceMs, reply);
                             } else {
                                 reply.answer(endBefore(partition, question.getBeforeTerm()));
                             }
@@ -161,18 +164,23 @@ public final class KafkaGroupNodes {
                 .exceptionally(failure -> unknownLag(String.valueOf(failure.getMessage())));
     }
 
-    private void measure(StreamController partition, Start start, Reply<KafkaLag> reply) {
+    private void measure(
+            StreamController partition, Start start, long patienceMs, Reply<KafkaLag> reply) {
         ReadRequests.resolve(
                 partition,
                 start,
-                offset -> {
-                    // Kafka's tools would show a negative lag for a position after a term's start.
-                    long highest =
-                            start.getPosition() == Position.OFFSET
-                                    ? offset
-                                    : new KafkaOffsets(partition).highWatermark();
-                    lags.measure(partition, Math.min(offset, highest), reply);
-                });
+                new ReadRules(partition).ownTeam(),
+                Reply.of(
+                        offset -> {
+                            // Kafka's tools would show a negative lag for a position after a term's
+                            // start.
+                            long highest =
+                                    start.getPosition() == Position.OFFSET
+                                            ? offset
+                                            : new KafkaOffsets(partition).highWatermark();
+                            lags.measure(partition, Math.min(offset, highest), patienceMs, reply);
+                        },
+                        reply::fail));
     }
 
     private static KafkaLag endBefore(StreamController partition, long term) {

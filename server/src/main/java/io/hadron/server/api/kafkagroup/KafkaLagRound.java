@@ -24,6 +24,7 @@ import java.util.stream.Gatherers;
 /** Collects positions of Kafka's groups, and then has the partitions' leaders fill in their lag. */
 final class KafkaLagRound {
     private static final int QUESTIONS_PER_CALL = 5_000;
+    private static final long TIER_PATIENCE_MS = 1_000;
 
     private record Question(KafkaLagQuestion wire, KafkaPosition.Builder position) {}
 
@@ -88,12 +89,17 @@ final class KafkaLagRound {
 
     /** Blocks. A position whose leader does not answer gets a problem in place of its lag. */
     void ask(KafkaGroupNodes nodes, long patienceMs) {
+        ask(nodes, patienceMs, (int) Math.min(TIER_PATIENCE_MS, patienceMs / 2));
+    }
+
+    void ask(KafkaGroupNodes nodes, long patienceMs, int tierPatienceMs) {
         List<Runnable> waits = new ArrayList<>();
         byLeader.forEach((leader, all) -> {
             for (List<Question> part :
                     all.stream().gather(Gatherers.windowFixed(QUESTIONS_PER_CALL)).toList()) {
                 var request =
                         KafkaNodeRequest.newBuilder()
+                                .setTierPatienceMs(tierPatienceMs)
                                 .addAllLags(part.stream().map(Question::wire).toList());
                 var answer = nodes.ask(leader, request.build(), patienceMs);
                 waits.add(() -> fill(part, answer.join()));

@@ -1,0 +1,80 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.WaitNotices;
+import io.hadron.core.consumer.DeliveryPlan;
+import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.model.ObjectId;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups of a partition that the tier has not given their next messages. Such a group keeps its
+ * plan open, which stops no other group. Nothing is handed out, so no attempt is counted and no ack
+ * timeout begins. Shard thread only.
+ */
+final class StalledGroups {
+    private static final long RETRY_MS = 50;
+    private static final int DAMAGE_RETRY_MS = 1_000;
+
+    /** A problem is shown for this long after its last read, since its members may have left. */
+    private static final long SHOWN_MS = 10_000;
+
+    private record Stall(WaitNotices notices, Failure cause, long seenMs) {}
+
+    private final LeadingMachine leader;
+    private final StreamController partition;
+    private final ChannelTable channels;
+    private final Map<ObjectId, Stall> byGroup = new TreeMap<>();
+
+    StalledGroups(LeadingMachine leader, StreamController partition, ChannelTable channels) {
+        this.leader = leader;
+        this.partition = partition;
+        this.channels = channels;
+    }
+
+    /** Notes that the read of a plan has failed, and has the group try again. */
+    void failed(DeliveryPlan plan, Failure cause, long readMs) {
+        ObjectId group = plan.group();
+        long nowMs = leader.nowMs();
+        byGroup.values().removeIf(stall -> nowMs - stall.seenMs > SHOWN_MS);
+        Stall before = byGroup.get(group);
+        WaitNotices notices = before == null ? new WaitNotices(readMs) : before.notices;
+        byGroup.put(group, new Stall(notices, cause, nowMs));
+        boolean damaged = cause.getCode() == ErrorCode.STORAGE_DAMAGED.number();
+        if (damaged && !holdsMessages(group)) {
+            leader.abandon(plan);
+            channels.failGroup(group, cause.toBuilder().setRetryAfterMs(DAMAGE_RETRY_MS).build());
+            return;
+        }
+        if (notices.take(nowMs)) {
+            channels.membersOf(group).values().forEach(member -> member.tell(cause.getMessage()));
+        }
+        partition
+                .shard()
+                .schedule(
+                        damaged ? DAMAGE_RETRY_MS : RETRY_MS,
+                        () -> {
+                            leader.abandon(plan);
+                            leader.queueFlush();
+                        });
+    }
+
+    /** Members finish the messages before the damage first, or each would lose an attempt. */
+    private boolean holdsMessages(ObjectId group) {
+        GroupStatus status = leader.status(group);
+        return status != null && status.progress().inFlight() > 0;
+    }
+
+    void forget(ObjectId group) {
+        byGroup.remove(group);
+    }
+
+    @Nullable Failure problem(ObjectId group) {
+        Stall stall = byGroup.get(group);
+        return stall == null || leader.nowMs() - stall.seenMs > SHOWN_MS ? null : stall.cause;
+    }
+}
