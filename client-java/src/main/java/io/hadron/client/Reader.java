@@ -29,6 +29,14 @@ public interface Reader extends AutoCloseable, Iterable<Message> {
     boolean caughtUp();
 
     /**
+     * Returns why old records are late, for people; null = no partition has waited for tiered
+     * storage for two seconds. The reader goes on by itself when the records arrive.
+     */
+    default @Nullable String waitsFor() {
+        return null;
+    }
+
+    /**
      * Returns the offset of the partition's next record; -1 = not known yet.
      *
      * @throws IllegalArgumentException if this reader does not read the partition

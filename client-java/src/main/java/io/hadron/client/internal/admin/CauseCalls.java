@@ -41,6 +41,11 @@ public final class CauseCalls {
         return new GroupCalls(lane).surveyed(namespace);
     }
 
+    /** As {@link #groups}, with exactly one group. */
+    public SurveyedGroups group(String name) {
+        return new GroupCalls(lane).surveyedOne(name);
+    }
+
     /** Lists the streams of a namespace that may need a finding; empty = of all. */
     public List<ObjectInfo> hazardousStreams(String namespace) {
         GetRequest request =

@@ -1,5 +1,6 @@
 package io.hadron.client.internal.admin;
 
+import com.google.protobuf.MessageLite;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.DelayedMessage;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -54,15 +56,47 @@ final class GroupCalls {
     }
 
     SurveyedGroups surveyed(String namespace) {
+        return surveyed(
+                List.of(),
+                Method.GROUP_LIST,
+                GroupListRequest.newBuilder().setNamespace(namespace).build());
+    }
+
+    SurveyedGroups surveyedOne(String group) {
+        StreamName name = StreamName.parse(group);
+        SurveyedGroups found =
+                surveyed(
+                        List.of(name.namespace() + "/" + first(name).getStream()),
+                        Method.GROUP_DESCRIBE,
+                        request(name));
+        if (found.groups().isEmpty()) {
+            throw unknown(name);
+        }
+        return found;
+    }
+
+    private SurveyedGroups surveyed(List<String> streams, Method method, MessageLite request) {
         Map<GroupInfo.BlockedKey, Instant> stuck = new ConcurrentHashMap<>();
+        Map<GroupInfo.Partition, String> problems = new ConcurrentHashMap<>();
+        Set<GroupInfo.Partition> uncounted = ConcurrentHashMap.newKeySet();
         GroupSurvey survey =
                 new GroupSurvey(
                         lane,
-                        List.of(),
-                        Method.GROUP_LIST,
-                        GroupListRequest.newBuilder().setNamespace(namespace).build(),
-                        figures -> addStuck(stuck, figures));
-        return new SurveyedGroups(partial(survey), stuck);
+                        streams,
+                        method,
+                        request,
+                        figures -> {
+                            addStuck(stuck, figures);
+                            if (figures.hasReadProblem()) {
+                                problems.put(
+                                        GroupsFromWire.partition(figures),
+                                        figures.getReadProblem().getMessage());
+                            }
+                            if (figures.getLagIsBound()) {
+                                uncounted.add(GroupsFromWire.partition(figures));
+                            }
+                        });
+        return new SurveyedGroups(partial(survey), stuck, problems, uncounted);
     }
 
     private static void addStuck(Map<GroupInfo.BlockedKey, Instant> stuck, GroupPartition figures) {
@@ -75,8 +109,7 @@ final class GroupCalls {
     }
 
     GroupInfo describe(String group) {
-        StreamName name = StreamName.parse(group);
-        return single(name, partial(survey(Method.GROUP_DESCRIBE, name, first(name).getStream())));
+        return surveyedOne(group).groups().get(0);
     }
 
     /**

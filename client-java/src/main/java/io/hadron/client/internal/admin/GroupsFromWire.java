@@ -25,7 +25,7 @@ final class GroupsFromWire {
                 info.getMirror());
     }
 
-    private static GroupInfo.Partition partition(GroupPartition p) {
+    static GroupInfo.Partition partition(GroupPartition p) {
         return new GroupInfo.Partition(
                 p.getIndex(),
                 new GroupInfo.Offsets(

@@ -4,14 +4,24 @@ import io.hadron.client.admin.GroupInfo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Consumer groups, with the keys that one message holds up.
  *
  * @param stuckSince lacks the keys whose first message only waits for a member
+ * @param readProblems why the tier does not give a partition its next messages
+ * @param uncounted the partitions whose lag is an upper bound, because the tier has not answered
  */
 public record SurveyedGroups(
-        List<GroupInfo> groups, Map<GroupInfo.BlockedKey, Instant> stuckSince) {
+        List<GroupInfo> groups,
+        Map<GroupInfo.BlockedKey, Instant> stuckSince,
+        Map<GroupInfo.Partition, String> readProblems,
+        Set<GroupInfo.Partition> uncounted) {
+    public boolean knowsLag(GroupInfo group) {
+        return group.partitions().stream().noneMatch(uncounted::contains);
+    }
+
     /** Returns true if the same message has held up the key since before this time. */
     public boolean isStuck(GroupInfo.BlockedKey key, Instant longAgo) {
         return stuckSince.getOrDefault(key, Instant.MAX).isBefore(longAgo);

@@ -64,6 +64,20 @@ public final class Wait {
         }
     }
 
+    /** Reports a wait that has lasted for two seconds already, as a node has told. */
+    public void lasts(String cause) {
+        if (!waiting) {
+            begin();
+            sinceNanos -= PATIENCE_NANOS;
+        }
+        long now = System.nanoTime();
+        if (!told || now - toldNanos > AGAIN_NANOS) {
+            told = true;
+            toldNanos = now;
+            notices.tell(what + ": " + cause + "; trying until it works");
+        }
+    }
+
     /** Returns how long the current wait has lasted, in milliseconds. */
     public long elapsedMs() {
         return waiting ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos) : 0;

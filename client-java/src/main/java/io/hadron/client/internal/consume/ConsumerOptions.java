@@ -21,7 +21,8 @@ record ConsumerOptions(
         Reports reports,
         Transactions transactions,
         @Nullable PullBuffer<Message> pulls,
-        boolean takesRuns) {
+        boolean takesRuns,
+        boolean hasHandler) {
     /** Returns how many unsettled messages one partition may deliver: an even share, at least 1. */
     int creditOf(int partition, int partitions) {
         if (pulls != null) {

@@ -10,6 +10,7 @@ import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.Subscribed;
@@ -24,9 +25,12 @@ import org.slf4j.LoggerFactory;
 final class DeliveryChannel extends PartitionChannel<DeliverySession> {
     private static final Logger LOG = LoggerFactory.getLogger("io.hadron.client");
 
+    private static final Duration REPORT_PAUSE = Duration.ofSeconds(15);
+
     private final GroupConsumer owner;
     private final int credit;
     private final Backoff backoff;
+    private long nextReportNanos = System.nanoTime();
 
     DeliveryChannel(GroupConsumer owner, StreamName stream, int partition, int credit) {
         super(owner, stream, partition);
@@ -78,6 +82,7 @@ final class DeliveryChannel extends PartitionChannel<DeliverySession> {
                         .setMember(owner.member())
                         .setReportsTakes(true)
                         .setKnowsAsides(true)
+                        .setKnowsWaits(true)
                         .setTakesRuns(owner.takesRuns())
                         .setPullBytes(pulls == null ? 0 : pulls.largestBytes())
                         .build();
@@ -109,6 +114,19 @@ final class DeliveryChannel extends PartitionChannel<DeliverySession> {
             reports().report(what, loss);
         }
         return loss.retryable() || corrupt;
+    }
+
+    /** A handler has no caller who could subscribe again when a file of the tier is put back. */
+    @Override
+    boolean outlasts(HadronException error) {
+        if (error.why() != FailureCause.TIER_DAMAGED || !owner.hasHandler()) {
+            return false;
+        }
+        if (System.nanoTime() - nextReportNanos >= 0) {
+            nextReportNanos = System.nanoTime() + REPORT_PAUSE.toNanos();
+            reports().report("consuming " + source().stream() + "/" + source().partition(), error);
+        }
+        return true;
     }
 
     /** Sends the waiting settlements, then runs the action. */

@@ -203,6 +203,13 @@ final class DeliverySession implements PartitionChannel.LeaderSession {
     @Override
     public void pushed(Frame frame) throws FrameException {
         Delivery header = frame.header(Delivery.parser());
+        owner.noteWait(header.getWait());
+        if (!header.getWait().isEmpty()) {
+            if (pulled != null) {
+                pulled.noticed();
+            }
+            return;
+        }
         List<HeldBatch> batches;
         try {
             batches = HeldBatch.in(frame.bytes(), frame.payloadStart());

@@ -40,6 +40,7 @@ final class GroupConsumer implements Consumer, PartitionChannel.Owner {
     private final List<DeliveryChannel> channels = new ArrayList<>();
     private volatile @Nullable HadronException lastError;
     private final Wait wait;
+    private final PartitionWaits waits;
     private volatile boolean closing;
     private volatile boolean stopping;
     private final Runnable learn = this::learn;
@@ -51,9 +52,9 @@ final class GroupConsumer implements Consumer, PartitionChannel.Owner {
         this.lane = lane;
         this.options = options;
         this.onClose = onClose;
-        this.wait =
-                new Wait(
-                        lane.notices(), "consuming " + options.stream() + " as " + options.group());
+        String what = "consuming " + options.stream() + " as " + options.group();
+        this.wait = new Wait(lane.notices(), what);
+        this.waits = new PartitionWaits(new Wait(lane.notices(), what));
         this.inbox = new Inbox(options.maxInFlight());
         this.taking = new Taking(inbox, new Filling(inbox, lane.notices()));
     }
@@ -61,6 +62,11 @@ final class GroupConsumer implements Consumer, PartitionChannel.Owner {
     @Override
     public Lane lane() {
         return lane;
+    }
+
+    @Override
+    public PartitionWaits waits() {
+        return waits;
     }
 
     String group() {
@@ -303,6 +309,10 @@ final class GroupConsumer implements Consumer, PartitionChannel.Owner {
                 ErrorCode.CANCELLED,
                 Outcome.DEFINITE,
                 "the consumer of " + options.stream() + " is closed");
+    }
+
+    boolean hasHandler() {
+        return options.hasHandler();
     }
 
     boolean takesRuns() {

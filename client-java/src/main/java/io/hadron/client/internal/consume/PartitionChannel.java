@@ -28,6 +28,8 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
     interface Owner {
         Lane lane();
 
+        PartitionWaits waits();
+
         /** Called after a failed attempt that is repeated. */
         void notNow(HadronException why);
 
@@ -68,12 +70,22 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
     /** Reports the loss of a session, and returns true if a new one may help. */
     abstract boolean survives(HadronException loss);
 
+    /** Returns true if the channel keeps trying after a failure that is not retryable. */
+    boolean outlasts(HadronException error) {
+        return false;
+    }
+
     final ReceivedMessage.Source source() {
         return source;
     }
 
     final @Nullable S session() {
         return session;
+    }
+
+    /** Notes the cause of a wait that came with a push; empty = none. */
+    final void noteWait(String cause) {
+        owner.waits().pushed(source.partition(), cause);
     }
 
     final boolean isClosed() {
@@ -167,7 +179,7 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
 
     final void notOpened(HadronException error) {
         opening = false;
-        if (!closed && error.retryable()) {
+        if (!closed && (error.retryable() || outlasts(error))) {
             owner.notNow(error);
             leader.again(error);
         } else {
@@ -182,7 +194,8 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
             return;
         }
         session = null;
-        if (!closed && survives(why)) {
+        owner.waits().lost(source.partition());
+        if (!closed && (survives(why) || outlasts(why))) {
             leader.again(why);
         } else {
             failed(why);

@@ -65,6 +65,10 @@ final class PulledMessages extends PullChannel {
         return !nodePulls || buffer.admits(this, frameBytes);
     }
 
+    void noticed() {
+        buffer.noticed(this);
+    }
+
     /** Copies the messages, so that none of them keeps a whole batch in memory. */
     void pushed(Delivery header, List<HeldBatch> batches) {
         Push token = new Push(session, header, List.of());

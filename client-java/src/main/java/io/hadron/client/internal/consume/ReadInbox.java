@@ -156,7 +156,10 @@ final class ReadInbox extends PushInbox<ReadPush, ReceivedMessage> {
 
     private void finish(ReadPush push) {
         ReadSession session = push.session();
-        if (push.shortage() == 0) {
+        HadronException failure = push.failure();
+        if (failure != null) {
+            end(failure);
+        } else if (push.shortage() == 0) {
             session.consumed(push.bytes());
         } else if (push.shortage() != ReadPush.TOO_LARGE) {
             session.starved(push.shortage());

@@ -1,5 +1,6 @@
 package io.hadron.client.internal.consume;
 
+import io.hadron.client.HadronException;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.BatchProblem;
@@ -31,6 +32,7 @@ final class ReadPush {
     private final ReadAccount.@Nullable Loan loan;
     private long nextOffset;
     private long shortage;
+    private @Nullable HadronException failure;
     private @Nullable RecordView next;
 
     ReadPush(
@@ -54,6 +56,17 @@ final class ReadPush {
         ReadPush push = new ReadPush(session, header.build(), List.of(), 0, null);
         push.shortage = neededBytes;
         return push;
+    }
+
+    /** Stands for batches that the node cannot read. */
+    static ReadPush failed(ReadSession session, HadronException why) {
+        ReadPush push = refused(session, 0);
+        push.failure = why;
+        return push;
+    }
+
+    @Nullable HadronException failure() {
+        return failure;
     }
 
     /** Returns the memory without which the next batch cannot be read; 0 = none is missing. */

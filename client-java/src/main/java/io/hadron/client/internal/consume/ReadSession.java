@@ -83,6 +83,11 @@ final class ReadSession implements PartitionChannel.LeaderSession {
             return;
         }
         io.hadron.proto.wire.ReadPush header = frame.header(io.hadron.proto.wire.ReadPush.parser());
+        owner.noteWait(header.getWait());
+        if (!header.getWait().isEmpty()) {
+            releaseArriving();
+            return;
+        }
         if (header.getTransaction() != 0) {
             owner.undecided(header);
         }
@@ -99,7 +104,12 @@ final class ReadSession implements PartitionChannel.LeaderSession {
     @Override
     public void ended(HadronException why) {
         releaseArriving();
-        if (open) {
+        if (open && why.code() == ErrorCode.STORAGE_DAMAGED) {
+            // The node reads ahead, and the application may need only the records before the
+            // damage.
+            channelClosed = true;
+            owner.inbox().offer(ReadPush.failed(this, why));
+        } else if (open) {
             open = false;
             owner.lost(this, why);
         }

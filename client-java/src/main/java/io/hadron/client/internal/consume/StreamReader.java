@@ -45,6 +45,7 @@ final class StreamReader implements Reader, PartitionChannel.Owner {
     private @Nullable HadronException lastError;
     private volatile int[] partitions;
     private final Wait wait;
+    private final PartitionWaits waits;
     private @Nullable Future<?> refreshing;
     private volatile boolean closing;
 
@@ -70,11 +71,17 @@ final class StreamReader implements Reader, PartitionChannel.Owner {
         this.inbox = new ReadInbox(partitions.length);
         this.onClose = onClose;
         this.wait = new Wait(lane.notices(), "reading " + stream);
+        this.waits = new PartitionWaits(new Wait(lane.notices(), "reading " + stream));
     }
 
     @Override
     public Lane lane() {
         return lane;
+    }
+
+    @Override
+    public PartitionWaits waits() {
+        return waits;
     }
 
     StreamName stream() {
@@ -240,6 +247,11 @@ final class StreamReader implements Reader, PartitionChannel.Owner {
     @Override
     public boolean caughtUp() {
         return inbox.caughtUp();
+    }
+
+    @Override
+    public @Nullable String waitsFor() {
+        return waits.cause();
     }
 
     @Override

@@ -125,7 +125,7 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
 
     @Override
     public Subscription handle(Handler handler) {
-        Supplier<GroupConsumer> joining = joining(null);
+        Supplier<GroupConsumer> joining = joining(null, true);
         int workers = parallelism == 0 ? Workers.defaultParallelism(maxInFlight) : parallelism;
         Handler whole = intercepted(handler);
         return start(joining, consumer -> new SingleTurn(consumer, whole), workers);
@@ -144,7 +144,7 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
                             + "; raise maxInFlight");
         }
         return start(
-                joining(null),
+                joining(null, true),
                 consumer -> new BatchTurn(consumer, max, fillWait, handler),
                 Math.max(1, parallelism));
     }
@@ -186,11 +186,11 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
 
     @Override
     public Consumer open() {
-        return joining(null).get();
+        return joining(null, false).get();
     }
 
     public Consumer openMixed() {
-        GroupConsumer consumer = joining(null).get();
+        GroupConsumer consumer = joining(null, false).get();
         consumer.mixRetries();
         return consumer;
     }
@@ -208,7 +208,7 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
                 new PullBuffer<>(lane, "the group " + group, memory, PullBuffer.KEEP);
         GroupConsumer consumer;
         try {
-            consumer = joining(buffer).get();
+            consumer = joining(buffer, false).get();
         } catch (RuntimeException e) {
             buffer.end(e);
             throw e;
@@ -218,7 +218,8 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
     }
 
     /** Checks and captures the settings, since the builder may change before the consumer joins. */
-    private Supplier<GroupConsumer> joining(@Nullable PullBuffer<Message> pulls) {
+    private Supplier<GroupConsumer> joining(
+            @Nullable PullBuffer<Message> pulls, boolean hasHandler) {
         lane.refuseOnClientThread("subscribing");
         String name = group;
         if (name == null) {
@@ -241,7 +242,8 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
                         new Reports(listener),
                         transactions,
                         pulls,
-                        takesRuns);
+                        takesRuns,
+                        hasHandler);
         Lane own = lane.withHealthCheck(health);
         return () -> {
             if (wanted != null) {

@@ -156,6 +156,12 @@ public final class PullBuffer<T> implements Puller<T> {
         return !channel.unpaid;
     }
 
+    /** Ends a push that has only brought a notice. The channel's demand stays open. */
+    public void noticed(PullChannel channel) {
+        arrived(channel);
+        channel.unpaid = false;
+    }
+
     private void arrived(PullChannel channel) {
         Integer paid = arriving.remove(channel);
         if (paid != null) {
