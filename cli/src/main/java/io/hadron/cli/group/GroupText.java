@@ -81,7 +81,7 @@ public final class GroupText {
 
     static String lag(GroupFigures group) {
         if (group.lag() == null) {
-            return "unknown, no partition answers";
+            return group.outstanding() == null ? "unknown, no partition answers" : "unknown";
         }
         return (group.complete() ? "" : "at least ")
                 + Figures.count(group.lag())

@@ -6,7 +6,6 @@ import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Call;
-import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +88,7 @@ public final class Backlog {
             } else if (passedEnds(reader)) {
                 heardNanos = System.nanoTime();
             } else if (System.nanoTime() - heardNanos > patience.toNanos()) {
-                throw incomplete();
+                throw incomplete(reader);
             }
         }
     }
@@ -98,9 +97,9 @@ public final class Backlog {
         return ends.entrySet().removeIf(end -> reader.position(end.getKey()) >= end.getValue());
     }
 
-    private OperationFailure incomplete() {
-        return new OperationFailure(
-                FailureKind.UNAVAILABLE,
+    private OperationFailure incomplete(Reader reader) {
+        return LateRecords.failure(
+                reader,
                 "not all of "
                         + stream
                         + " was read: no record came from partition "

@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 /** Finds the complete original of a dead letter that contains only a part of it. */
 final class Originals {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Long waits for a whole batch of letters would outlast their leases. */
+    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(3);
+
     private static final String LOST = DeadLetters.PREFIX + "lost";
     private static final String TRUNCATED = DeadLetters.PREFIX + "truncated";
 
     private final HadronClient client;
     private final Allowance allowance;
+    private boolean tierIsLate;
 
     Originals(HadronClient client, Allowance allowance) {
         this.allowance = allowance;
@@ -55,7 +60,10 @@ final class Originals {
                         .partitions(Integer.parseInt(partition))
                         .from(StartAt.offset(Long.parseLong(offset)))
                         .open()) {
-            Message found = reader.poll(PATIENCE);
+            Duration patience = tierIsLate ? SHORT_PATIENCE : PATIENCE;
+            Message found = reader.poll(patience);
+            String cause = reader.waitsFor();
+            tierIsLate = cause != null;
             if (found == null && !reader.caughtUp()) {
                 throw HadronException.of(
                         Fault.of(
@@ -65,8 +73,9 @@ final class Originals {
                                         + "/"
                                         + partition
                                         + " did not arrive within "
-                                        + PATIENCE.toSeconds()
-                                        + " s"));
+                                        + patience.toSeconds()
+                                        + " s"
+                                        + (cause == null ? "" : ": " + cause)));
             }
             // If the stream was deleted and created again, the offset belongs to another message.
             return found != null
@@ -80,6 +89,7 @@ final class Originals {
             return null;
         } catch (HadronException e) {
             if (e.retryable()
+                    || e.code() == ErrorCode.STORAGE_DAMAGED
                     || e.code() == ErrorCode.FORBIDDEN
                     || e.code() == ErrorCode.RECORD_TOO_LARGE) {
                 throw e;

@@ -33,9 +33,13 @@ public record GroupDetails(
         List<GroupPartition> partitions,
         @Absent @Nullable KafkaMembership kafka) {
     public static GroupDetails of(GroupInfo group) {
+        return of(group, GroupFigures.of(group));
+    }
+
+    static GroupDetails of(GroupInfo group, GroupFigures figures) {
         return of(
                 group,
-                GroupFigures.of(group),
+                figures,
                 group.partitions().stream().map(part -> GroupPartition.of(part, null)).toList(),
                 null);
     }

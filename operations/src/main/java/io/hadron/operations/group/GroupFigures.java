@@ -75,6 +75,14 @@ public record GroupFigures(
     }
 
     GroupFigures withoutLag() {
+        return withLag(0L);
+    }
+
+    GroupFigures withUnknownLag() {
+        return withLag(null);
+    }
+
+    private GroupFigures withLag(@Nullable Long both) {
         return new GroupFigures(
                 members,
                 outstanding,
@@ -85,8 +93,8 @@ public record GroupFigures(
                 locked,
                 delayed,
                 behindKey,
-                0L,
-                0L,
+                both,
+                both,
                 complete,
                 unanswered);
     }

@@ -9,6 +9,7 @@ import io.hadron.client.admin.SeekOptions;
 import io.hadron.client.admin.SeekResult;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.ExplainedMessage;
+import io.hadron.client.internal.admin.SurveyedGroups;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
@@ -26,41 +27,67 @@ public final class GroupOperations {
 
     /** Lists the groups of a namespace; empty = all. */
     public static Report<List<GroupRow>> list(Call call, String namespace) {
-        List<GroupInfo> groups = call.admin().groups(namespace);
-        return KafkaGroups.addTo(
-                report(
-                        groups.stream().map(group -> row(group, groups)).toList(),
-                        List.of(),
-                        groups),
-                call,
-                namespace);
+        SurveyedGroups all = ClientTools.of(call.admin()).causes().groups(namespace);
+        return KafkaGroups.addTo(rows(all.groups(), all), call, namespace);
     }
 
     /** Lists the groups of a stream. */
     public static Report<List<GroupRow>> listOf(Call call, ObjectRef stream) {
-        List<GroupInfo> all = call.admin().groups(stream.namespace());
+        SurveyedGroups all = ClientTools.of(call.admin()).causes().groups(stream.namespace());
         List<GroupInfo> own =
-                all.stream().filter(group -> group.stream().equals(stream.name())).toList();
-        return KafkaGroups.addTo(
-                report(own.stream().map(group -> row(group, all)).toList(), List.of(), own),
-                call,
-                stream);
+                all.groups().stream()
+                        .filter(group -> group.stream().equals(stream.name()))
+                        .toList();
+        return KafkaGroups.addTo(rows(own, all), call, stream);
+    }
+
+    private static Report<List<GroupRow>> rows(List<GroupInfo> shown, SurveyedGroups all) {
+        return report(
+                shown.stream().map(group -> row(group, all)).toList(),
+                shown.stream().flatMap(group -> tierNotes(group, all).stream()).toList(),
+                shown);
+    }
+
+    private static GroupFigures figures(GroupInfo group, SurveyedGroups all) {
+        GroupFigures figures = GroupFigures.of(group);
+        return all.knowsLag(group) ? figures : figures.withUnknownLag();
+    }
+
+    private static List<String> tierNotes(GroupInfo group, SurveyedGroups all) {
+        String subject = "warning: group " + group.namespace() + "/" + group.name() + ": ";
+        List<String> notes = new ArrayList<>();
+        for (GroupInfo.Partition partition : group.partitions()) {
+            String problem = all.readProblems().get(partition);
+            if (problem != null) {
+                notes.add(subject + problem);
+            }
+        }
+        if (!all.knowsLag(group)) {
+            notes.add(
+                    subject
+                            + "the tier has not told its lag, so partitions show an upper bound and no age; see hadron tier status");
+        }
+        return notes;
     }
 
     /** The group of a redrive has no consumer that could lag. */
-    private static GroupRow row(GroupInfo group, List<GroupInfo> all) {
-        GroupFigures figures = GroupFigures.of(group);
+    private static GroupRow row(GroupInfo group, SurveyedGroups all) {
+        GroupFigures figures = figures(group, all);
         return GroupRow.of(
-                group, LetterOwner.isMemory(group, all) ? figures.withoutLag() : figures);
+                group, LetterOwner.isMemory(group, all.groups()) ? figures.withoutLag() : figures);
     }
 
     public static Report<GroupDetails> describe(Call call, String name) {
-        GroupInfo group = call.admin().group(name);
+        SurveyedGroups found = ClientTools.of(call.admin()).causes().group(name);
+        GroupInfo group = found.groups().getFirst();
         long missed =
                 group.partitions().stream().anyMatch(part -> part.totals().skipped() > 0)
                         ? call.admin().missedTombstones(name)
                         : 0;
-        return report(group)
+        return report(
+                        GroupDetails.of(group, figures(group, found)),
+                        tierNotes(group, found),
+                        List.of(group))
                 .withNoteIf(
                         missed > 0,
                         "warning: key compaction removed tombstones before the group had them: "

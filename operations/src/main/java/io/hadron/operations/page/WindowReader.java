@@ -5,8 +5,7 @@ import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.operations.Call;
-import io.hadron.operations.FailureKind;
-import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.LateRecords;
 import io.hadron.operations.data.RecordCopy;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
@@ -58,8 +57,8 @@ final class WindowReader implements AutoCloseable {
             } else if (System.nanoTime() - heardNanos > source.call().timeout().toNanos()
                     || !source.effort().isWanted()
                     || Thread.currentThread().isInterrupted()) {
-                throw new OperationFailure(
-                        FailureKind.UNAVAILABLE,
+                throw LateRecords.failure(
+                        reader,
                         "no record came from "
                                 + source.selection().stream()
                                 + "/"

@@ -7,6 +7,7 @@ import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.operations.OperationFailure;
 import io.hadron.operations.job.JobStreams;
 import io.hadron.plugin.Emitter;
 import io.hadron.plugin.Fatal;
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a job one task for each record that a stream has at the listing, partition by partition.
@@ -55,9 +57,9 @@ final class StreamSource implements Source {
         for (PartitionOffsets range : client.admin().offsets(stream, StartAt.first())) {
             try (Reader reader =
                     client.reader(stream).streamId(streamId).partitions(range.partition()).open()) {
-                for (Message record = streams.next(reader);
+                for (Message record = next(reader);
                         record != null && record.offset() < range.committedEnd();
-                        record = streams.next(reader)) {
+                        record = next(reader)) {
                     if (input.compacted() && record.isTombstone()) {
                         continue;
                     }
@@ -97,7 +99,7 @@ final class StreamSource implements Source {
                         .from(StartAt.offset(offset))
                         .bufferBytes(64 << 10)
                         .open()) {
-            Message record = streams.next(reader);
+            Message record = next(reader);
             if (record == null || record.offset() != offset) {
                 throw new Fatal(gone);
             }
@@ -111,6 +113,19 @@ final class StreamSource implements Source {
             return value;
         } catch (HadronException.OutOfRange | HadronException.NotFound e) {
             throw new Fatal(gone, e);
+        }
+    }
+
+    /** An outage of the tier is no fault of the task, so it must not use up the attempts. */
+    private @Nullable Message next(Reader reader) {
+        while (true) {
+            try {
+                return streams.next(reader);
+            } catch (OperationFailure late) {
+                if (reader.waitsFor() == null) {
+                    throw late;
+                }
+            }
         }
     }
 
