@@ -24,6 +24,7 @@ import io.hadron.client.internal.admin.PromoteCalls;
 import io.hadron.client.internal.admin.RegistryCalls;
 import io.hadron.client.internal.admin.ReplicaCalls;
 import io.hadron.client.internal.admin.SourceCalls;
+import io.hadron.client.internal.admin.TierCalls;
 import io.hadron.client.internal.consume.SubscriptionRequest;
 import io.hadron.client.internal.copy.Copies;
 import io.hadron.client.internal.pipeline.StageRequest;
@@ -104,6 +105,10 @@ public final class ClientTools {
 
     public RegistryCalls registry() {
         return new RegistryCalls(admin.lane());
+    }
+
+    public TierCalls tier() {
+        return new TierCalls(admin.lane());
     }
 
     public PromoteCalls promotions() {

@@ -214,7 +214,14 @@ public enum Method {
     SCHEDULE_TRIGGER(163),
 
     /** RegistryReadRequest, RegistryReadResponse. */
-    REGISTRY_READ(170);
+    REGISTRY_READ(170),
+
+    /** TierStatusRequest, TierStatusResponse. */
+    TIER_STATUS(180),
+    /** TierNodeRequest, TierStatusResponse. Nodes ask the leaders of tiered partitions. */
+    TIER_NODE(181),
+    /** TierVerifyRequest, TierVerifyResponse. */
+    TIER_VERIFY(182);
 
     private static final Method[] BY_NUMBER;
 

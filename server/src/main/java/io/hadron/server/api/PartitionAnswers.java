@@ -76,10 +76,11 @@ final class PartitionAnswers {
             status.setCompactedTo(partition.compaction().compactedTo())
                     .setTombstonesRemovedTo(partition.compaction().tombstonesRemovedTo());
         }
+        var tier = partition.tier();
         return status.setServing(majority && partition.rest().hasFigures())
                 .setLowMark(partition.firstOffset())
                 .setCommittedEnd(partition.log().committedEnd())
-                .setSizeBytes(bounds.sizeBytes())
+                .setSizeBytes(tier == null ? bounds.sizeBytes() : tier.status().totalBytes())
                 .build();
     }
 }

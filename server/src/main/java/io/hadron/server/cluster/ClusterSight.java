@@ -20,6 +20,8 @@ import io.hadron.proto.wire.LinkStatusResponse;
 import io.hadron.proto.wire.NodeSecurity;
 import io.hadron.proto.wire.ScheduleNodeRequest;
 import io.hadron.proto.wire.ScheduleNodeResponse;
+import io.hadron.proto.wire.TierNodeRequest;
+import io.hadron.proto.wire.TierStatusResponse;
 import io.hadron.server.config.HostPort;
 import java.io.IOException;
 import java.time.Duration;
@@ -188,6 +190,15 @@ public interface ClusterSight {
      */
     default ScheduleNodeResponse schedules(NodeInfo node, ScheduleNodeRequest request)
             throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
+    }
+
+    /**
+     * Asks another node about the tiered partitions that it leads. Blocks.
+     *
+     * @throws IOException if the node does not answer
+     */
+    default TierStatusResponse tiers(NodeInfo node, TierNodeRequest request) throws IOException {
         throw new IOException("node " + node.id() + " is out of reach");
     }
 

@@ -27,6 +27,8 @@ import io.hadron.proto.wire.NodeSecurity;
 import io.hadron.proto.wire.ScheduleNodeRequest;
 import io.hadron.proto.wire.ScheduleNodeResponse;
 import io.hadron.proto.wire.SecurityRequest;
+import io.hadron.proto.wire.TierNodeRequest;
+import io.hadron.proto.wire.TierStatusResponse;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.network.NodePorts;
 import java.io.IOException;
@@ -217,6 +219,11 @@ final class MemberSight implements ClusterSight {
     public ScheduleNodeResponse schedules(NodeInfo node, ScheduleNodeRequest request)
             throws IOException {
         return ask(node, Method.SCHEDULE_NODE, request, ScheduleNodeResponse.parser());
+    }
+
+    @Override
+    public TierStatusResponse tiers(NodeInfo node, TierNodeRequest request) throws IOException {
+        return ask(node, Method.TIER_NODE, request, TierStatusResponse.parser());
     }
 
     @Override

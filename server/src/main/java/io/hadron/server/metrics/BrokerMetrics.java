@@ -5,6 +5,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.proto.wire.MirrorStatus;
 import io.hadron.proto.wire.ScheduleStatus;
+import io.hadron.proto.wire.TierPartitionStatus;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
@@ -94,6 +95,14 @@ public final class BrokerMetrics implements AutoCloseable {
 
     public void schedules(Supplier<Map<QualifiedName, ScheduleStatus>> source) {
         schedules.source = source;
+    }
+
+    /** Registers the meters of a node with a tier. No source may wait for the bucket. */
+    public void tier(
+            Supplier<List<TierPartitionStatus>> led, LongSupplier requests, LongSupplier errors) {
+        registry.getPrometheusRegistry().register(new TierCollector(led));
+        counter("hadron.tier.requests", "Requests to the tier", requests);
+        counter("hadron.tier.errors", "Requests to the tier that have failed", errors);
     }
 
     public void diskQuotas(Supplier<MetadataView> metadata, DiskQuotas quotas) {

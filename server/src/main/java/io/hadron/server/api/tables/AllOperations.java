@@ -12,6 +12,7 @@ import io.hadron.server.api.kafkagroup.KafkaGroupOperations;
 import io.hadron.server.api.link.LinkOperations;
 import io.hadron.server.api.progress.ProgressOperations;
 import io.hadron.server.api.registry.RegistryOperations;
+import io.hadron.server.api.tier.TierOperations;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,7 +29,8 @@ public final class AllOperations {
                             KafkaGroupOperations.TABLE,
                             LinkOperations.TABLE,
                             ProgressOperations.TABLE,
-                            RegistryOperations.TABLE)
+                            RegistryOperations.TABLE,
+                            TierOperations.TABLE)
                     .flatMap(Table::rows)
                     .toList();
 
