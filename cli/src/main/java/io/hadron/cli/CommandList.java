@@ -31,6 +31,7 @@ import io.hadron.cli.schema.ScheduleCommand;
 import io.hadron.cli.schema.SchemaCommand;
 import io.hadron.cli.schema.StreamCommand;
 import io.hadron.cli.schema.WaitCommand;
+import io.hadron.cli.tier.TierCommand;
 import io.hadron.cli.tools.CertsCommand;
 import io.hadron.cli.tools.CompletionCommand;
 import io.hadron.cli.tools.ContextCommand;
@@ -77,6 +78,7 @@ final class CommandList {
                     NodeCommand.class,
                     LinkCommand.class,
                     BackupCommand.class,
+                    TierCommand.class,
                     LoginCommand.class,
                     LogoutCommand.class,
                     WhoAmICommand.class,

@@ -5,6 +5,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Version;
 import io.hadron.cli.session.WarningLog;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.DurationText;
 import io.hadron.operations.OperationFailure;
 import java.io.IOException;
@@ -72,6 +73,7 @@ public final class HadronCli {
         // Values may begin with @, so do not read arguments from files.
         command.setExpandAtFiles(false);
         command.registerConverter(Duration.class, HadronCli::duration);
+        command.registerConverter(DataSize.class, HadronCli::size);
         command.getCommandSpec().version("hadron " + Version.text());
         command.setExecutionExceptionHandler(
                 (failure, where, parsed) -> new FailureReport(env).print(failure));
@@ -110,6 +112,14 @@ public final class HadronCli {
                 throw new TypeConversionException("it must be longer than 0");
             }
             return parsed;
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
+        }
+    }
+
+    private static DataSize size(String text) {
+        try {
+            return DataSize.parse(text);
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
         }

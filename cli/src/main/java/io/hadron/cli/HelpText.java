@@ -40,6 +40,7 @@ final class HelpText {
                         "node",
                         "link",
                         "backup",
+                        "tier",
                         "tx",
                         "doctor",
                         "context",

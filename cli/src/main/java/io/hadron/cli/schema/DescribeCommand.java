@@ -91,7 +91,12 @@ public final class DescribeCommand extends CliCommand {
         return switch (status) {
             case NamespaceStatus use -> "\n" + diskUse(spec, use.diskUsedBytes()) + "\n";
             case StreamStatus(var partitions, var ids) ->
-                    horizon(ids, spec) + "\n" + partitions(partitions);
+                    horizon(ids, spec)
+                            + "\n"
+                            + partitions(partitions)
+                            + (spec.has(StreamFields.LOCAL)
+                                    ? "\nFIRST and SIZE include the tier; hadron tier status shows its share.\n"
+                                    : "");
             case ZonedScheduleStatus schedule -> "\n" + ScheduleText.of(schedule);
             case ObjectStatus.OfGroup(var group) -> "\n" + GroupText.of(group);
             case ObjectStatus.OfPipeline(var pipeline) -> "\n" + PipelineText.of(pipeline);

@@ -181,10 +181,19 @@ public final class GetCommand extends CliCommand {
     }
 
     private static String retention(SpecView spec) {
-        String time = spec.text(StreamFields.RETENTION_TIME);
-        String size = spec.text(StreamFields.RETENTION_SIZE);
-        String both = time + (time.isEmpty() || size.isEmpty() ? "" : " or ") + size;
-        return both.isEmpty() ? ", kept forever" : ", kept " + both;
+        String total =
+                either(
+                        spec.text(StreamFields.RETENTION_TIME),
+                        spec.text(StreamFields.RETENTION_SIZE));
+        String local =
+                either(spec.text(StreamFields.LOCAL_TIME), spec.text(StreamFields.LOCAL_SIZE));
+        return ", kept "
+                + (total.isEmpty() ? "forever" : total)
+                + (local.isEmpty() ? "" : ", tiered after " + local);
+    }
+
+    private static String either(String time, String size) {
+        return time + (time.isEmpty() || size.isEmpty() ? "" : " or ") + size;
     }
 
     private static String quota(SpecView spec, long usedBytes) {

@@ -5,6 +5,7 @@ import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.operations.schema.ChangeOperations;
 import io.hadron.operations.schema.NewStream;
@@ -49,6 +50,19 @@ public final class StreamCommand {
                 description = "How long to keep records, for instance 7d (default: forever).")
         private @Nullable Duration retention;
 
+        @Option(
+                names = "--local-time",
+                paramLabel = "DURATION",
+                description = "Keep records on the nodes this long, and older ones in the tier.")
+        private @Nullable Duration localTime;
+
+        @Option(
+                names = "--local-size",
+                paramLabel = "SIZE",
+                description =
+                        "Keep this much of each partition on the nodes, and the rest in the tier.")
+        private @Nullable DataSize localSize;
+
         @Option(names = "--compact", description = "Keep only the newest record of each key.")
         private boolean compact;
 
@@ -67,7 +81,16 @@ public final class StreamCommand {
         @Override
         protected int run(Session session) {
             ObjectRef ref = session.names().ref("Stream", stream);
-            NewStream wanted = new NewStream(ref, partitions, replicas, retention, ids, compact);
+            NewStream wanted =
+                    new NewStream(
+                            ref,
+                            partitions,
+                            replicas,
+                            retention,
+                            ids,
+                            compact,
+                            localTime,
+                            localSize);
             if (dryRun && session.output().format() == Format.YAML) {
                 session.output().print(wanted.document());
                 return ExitCode.OK;

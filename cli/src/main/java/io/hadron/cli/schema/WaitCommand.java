@@ -30,7 +30,7 @@ public final class WaitCommand extends CliCommand {
             paramLabel = "STATE",
             defaultValue = "ready",
             description =
-                    "ready (default), whole, deleted, running (a connector), done (a job) or caught-up (a mirror or a link). A cluster is whole when all replicas"
+                    "ready (default), whole, deleted, running (a connector), done (a job), tiered (a stream) or caught-up (a mirror or a link). A cluster is whole when all replicas"
                             + " are in sync.")
     private WantedState wanted = WantedState.READY;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockedKey the key of a blocking message, which stands before its stream
  * @param stream the stream of the blocking message, the dead letters or the events, with its
  *     namespace
- * @param partition the partition of the blocking message, or of the stopped mirror
+ * @param partition the partition of the blocking message, the stopped mirror or the tier's trouble
  * @param offset the offset of the blocking message
  * @param key the blocked key, or the key of the last of the events
  * @param producer the source of the last of the events

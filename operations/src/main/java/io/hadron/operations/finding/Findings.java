@@ -100,6 +100,7 @@ public final class Findings {
                 deadline.begin(() ->
                         StreamFindings.of(
                                 ClientTools.of(admin).causes().hazardousStreams(namespace))));
+        checks.put("The tier", deadline.begin(() -> TierFindings.of(admin, namespace)));
         checks.put("Mirrors", deadline.begin(() -> MirrorFindings.of(admin, namespace)));
         checks.put("Workers", deadline.begin(() -> WorkFindings.ofWorkers(letters, namespace)));
         // It ends earlier, so that late connectors do not hide the findings of the others.

@@ -2,7 +2,9 @@ package io.hadron.operations.schema;
 
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.StreamOptions;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.DurationText;
 import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,21 @@ public record NewStream(
         @Nullable Integer replicas,
         @Nullable Duration retention,
         Dedupe.@Nullable IdKind ids,
-        boolean compact) {
+        boolean compact,
+        @Nullable Duration localTime,
+        @Nullable DataSize localSize) {
+
+    /** A stream without a tier. */
+    public NewStream(
+            ObjectRef ref,
+            @Nullable Integer partitions,
+            @Nullable Integer replicas,
+            @Nullable Duration retention,
+            Dedupe.@Nullable IdKind ids,
+            boolean compact) {
+        this(ref, partitions, replicas, retention, ids, compact, null, null);
+    }
+
     /** Returns the stream's document as YAML. */
     public String document() {
         String document =
@@ -30,6 +46,17 @@ public record NewStream(
                                 0,
                                 compact)
                         .document(ref.namespace(), ref.name());
+        if (localTime != null || localSize != null) {
+            // The retention is the last part of the document so far.
+            document +=
+                    (document.contains("\nspec:\n") ? "" : "spec:\n")
+                            + (document.contains("\n  retention:\n") ? "" : "  retention:\n")
+                            + "    local:\n"
+                            + (localTime == null
+                                    ? ""
+                                    : "      time: " + DurationText.format(localTime) + "\n")
+                            + (localSize == null ? "" : "      size: " + localSize + "\n");
+        }
         if (ids != null) {
             document +=
                     (document.contains("\nspec:\n") ? "" : "spec:\n")

@@ -24,7 +24,8 @@ public record StreamStatus(List<Partition> partitions, @Absent @Nullable Ids ids
      * @param serving whether the leader accepts reads and writes
      * @param lowMark the first offset that is still available
      * @param committedEnd the offset after the last committed record
-     * @param sizeBytes the size of one copy, before compression by the storage
+     * @param sizeBytes the size of one copy, including the records in the tier, before compression
+     *     by the storage
      * @param dormant whether it rests until its next use
      * @param compactedTo below this offset each key has at most one record; only with key
      *     compaction

@@ -14,6 +14,7 @@ import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorRow;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobStatus;
+import io.hadron.operations.tier.TierOverview;
 import io.hadron.operations.work.Documents;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,9 @@ public final class Waiting {
                 && !what.startsWith("Link/")) {
             throw OperationFailure.usage("only a mirror or a link can catch up", "use --for ready");
         }
+        if (wanted == WantedState.TIERED && !what.startsWith("Stream/")) {
+            throw OperationFailure.usage("only a stream can be tiered", "use --for ready");
+        }
         long start = System.nanoTime();
         Duration timeout = call.timeout();
         String last = "no node has answered yet";
@@ -92,10 +96,7 @@ public final class Waiting {
                                 + timeout.toSeconds()
                                 + " s: "
                                 + last,
-                        "wait longer with --timeout; "
-                                + (wanted == WantedState.CAUGHT_UP
-                                        ? "hadron link status shows the partitions"
-                                        : "hadron cluster status shows the nodes"));
+                        "wait longer with --timeout; " + details());
             }
             Thread.sleep(replicas.isWaiting() ? REPLICAS_PAUSE_MS : PAUSE_MS);
         }
@@ -113,6 +114,14 @@ public final class Waiting {
             throw failure;
         }
         return String.valueOf(failure.getMessage());
+    }
+
+    private String details() {
+        return switch (wanted) {
+            case CAUGHT_UP -> "hadron link status shows the partitions";
+            case TIERED -> "hadron tier status shows the partitions";
+            case READY, WHOLE, DELETED, RUNNING, DONE -> "hadron cluster status shows the nodes";
+        };
     }
 
     private String word() {
@@ -159,6 +168,9 @@ public final class Waiting {
         }
         if (wanted == WantedState.CAUGHT_UP) {
             return catchingUp.missing(call, ref);
+        }
+        if (wanted == WantedState.TIERED) {
+            return TierOverview.unsettled(call, found.getFirst());
         }
         if (wanted == WantedState.RUNNING) {
             ConnectorRow connector = ConnectorOperations.describe(call, ref);

@@ -13,7 +13,9 @@ public enum WantedState {
     /** A job has its result. */
     DONE,
     /** A mirror, or each mirror of a link, holds the records and the progress of its source. */
-    CAUGHT_UP;
+    CAUGHT_UP,
+    /** No leader of a stream has records beyond {@code retention.local} on its disk. */
+    TIERED;
 
     /** Returns the word of the command line. */
     @Override

@@ -24,6 +24,7 @@ public final class AdminRoutes {
                         PluginRoutes.routes(),
                         PipelineRoutes.routes(polls),
                         ScheduleRoutes.routes(),
+                        TierRoutes.routes(),
                         AccessRoutes.routes())
                 .flatMap(List::stream)
                 .toList();

@@ -2,6 +2,7 @@ package io.hadron.gateway.admin;
 
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.route.HttpAnswer;
@@ -55,6 +56,15 @@ final class ObjectRoutes {
                     "Default: cluster.defaultReplicas, or one on each node, at most 3.");
     private static final Param<Duration> RETENTION =
             Param.duration("retention", "How long to keep records, such as 7d. Default: forever.");
+    private static final Param<Duration> LOCAL_TIME =
+            Param.duration(
+                    "localTime",
+                    "Keep records on the nodes this long, and older ones in the tier.");
+    private static final Param<DataSize> LOCAL_SIZE =
+            Param.of(
+                    "localSize",
+                    "Keep this much of each partition on the nodes, such as 10GiB, and the rest in the tier.",
+                    DataSize::parse);
     private static final Param<Boolean> COMPACT =
             Param.flag("compact", "Keep only the newest record of each key.");
     private static final Param<String> OUT_TABLE =
@@ -88,6 +98,8 @@ final class ObjectRoutes {
                                 PARTITIONS,
                                 REPLICAS,
                                 RETENTION,
+                                LOCAL_TIME,
+                                LOCAL_SIZE,
                                 COMPACT,
                                 OUT_TABLE,
                                 DRY_RUN,
@@ -148,7 +160,9 @@ final class ObjectRoutes {
                         request.find(REPLICAS),
                         retention,
                         ids,
-                        request.get(COMPACT));
+                        request.get(COMPACT),
+                        request.find(LOCAL_TIME),
+                        request.find(LOCAL_SIZE));
         if (!wantsYaml(request)) {
             return HttpAnswer.json(
                     ChangeOperations.createStream(request, stream, request.get(DRY_RUN)).json());

@@ -1,0 +1,130 @@
+package io.hadron.cli.tier;
+
+import io.hadron.cli.output.Progress;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Reminder;
+import io.hadron.cli.session.Session;
+import io.hadron.cli.table.Column;
+import io.hadron.cli.table.Table;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Report;
+import io.hadron.operations.tier.TierOverview;
+import io.hadron.operations.tier.TierPartition;
+import io.hadron.operations.tier.TierVerification;
+import io.hadron.operations.tier.TierVerification.Position;
+import io.hadron.operations.tier.TierVerifyResult;
+import io.hadron.operations.tier.TierVerifyResult.Damage;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hadron tier}. */
+@Command(
+        name = "tier",
+        description = "Show and verify the records in tiered storage.",
+        subcommands = {TierCommand.Status.class, TierCommand.Verify.class})
+public final class TierCommand {
+
+    private TierCommand() {}
+
+    @Command(name = "status", description = "Show which offsets of each partition are in the tier.")
+    static final class Status extends CliCommand {
+
+        private static final Table<TierPartition> TABLE =
+                new Table<>(
+                        Column.text("STREAM", TierPartition::stream),
+                        Column.number("PARTITION", TierPartition::partition),
+                        Column.number("FIRST", TierPartition::first),
+                        ifKnown("LOCAL FIRST", TierPartition::localFirst, Figures::count),
+                        Column.number("TIER END", TierPartition::tierEnd),
+                        ifKnown("END", TierPartition::end, Figures::count),
+                        Column.bytes("TIER", TierPartition::tierBytes),
+                        ifKnown("LOCAL", TierPartition::localBytes, Figures::size),
+                        ifKnown("PENDING", TierPartition::pendingBytes, Figures::size),
+                        Column.text("PROBLEM", TierPartition::problem));
+
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "STREAM",
+                description = "[NAMESPACE/]NAME. Default: all tiered streams.")
+        private @Nullable String stream;
+
+        @Override
+        protected int run(Session session) {
+            String name = stream == null ? "" : session.stream(stream);
+            return session.print(TierOverview.of(session, session.listedNamespace(), name), TABLE);
+        }
+
+        private static Column<TierPartition> ifKnown(
+                String title,
+                Function<TierPartition, @Nullable Long> field,
+                LongFunction<String> text) {
+            return new Column<>(
+                    title,
+                    row -> field.apply(row) instanceof Long value ? text.apply(value) : "-",
+                    true);
+        }
+    }
+
+    @Command(
+            name = "verify",
+            description = {
+                "Let a node download and check every pack of a stream.",
+                "Ends with exit code 1 if a pack is damaged, and with 5 if the check is incomplete."
+            })
+    static final class Verify extends CliCommand {
+
+        private static final Table<Damage> DAMAGE =
+                new Table<>(
+                        Column.text("FILE", Damage::file),
+                        Column.number("PARTITION", Damage::partition),
+                        Column.number("FIRST", Damage::first),
+                        Column.number("END", Damage::end),
+                        Column.text("PROBLEM", Damage::problem));
+
+        @Parameters(paramLabel = "STREAM", description = "[NAMESPACE/]NAME")
+        private String stream = "";
+
+        @Option(
+                names = "--from",
+                paramLabel = "PARTITION/OFFSET",
+                description = "Continue an unfinished check at the position that it printed last.")
+        private String from = "0/0";
+
+        @Override
+        protected int run(Session session) {
+            Report<TierVerifyResult> report =
+                    watch(
+                            session,
+                            new TierVerification(
+                                    session, session.stream(stream), Position.parse(from)));
+            session.output().object(report.json(), Verify::text);
+            session.output().flush();
+            return session.finish(report);
+        }
+
+        private static Report<TierVerifyResult> watch(Session session, TierVerification check) {
+            Reminder reminder = new Reminder(session);
+            try (Progress bar = session.progress("Checking MiB", check.totalBytes() >> 20)) {
+                return check.run((bytes, damaged, next) -> {
+                    String place = "at " + next + (damaged == 0 ? "" : ", " + damaged + " damaged");
+                    bar.at(bytes >> 20, place);
+                    reminder.waitingWithoutBar("Checked " + Figures.size(bytes) + ", now " + place);
+                    return true;
+                });
+            }
+        }
+
+        private static String text(TierVerifyResult result) {
+            return (result.damaged().isEmpty() ? "" : DAMAGE.render(result.damaged()))
+                    + "Checked "
+                    + Figures.count(result.packs())
+                    + (result.packs() == 1 ? " pack, " : " packs, ")
+                    + Figures.size(result.bytes())
+                    + (result.ok() ? ": no damage.\n" : ".\n");
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.hadron.gateway.admin;
+
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.gateway.route.HttpAnswer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.tier.TierOverview;
+import io.hadron.operations.tier.TierPartition;
+import io.hadron.operations.tier.TierVerification;
+import io.hadron.operations.tier.TierVerification.Position;
+import io.hadron.operations.tier.TierVerifyResult;
+import java.util.List;
+
+/** The routes of {@code hadron tier}. */
+final class TierRoutes {
+
+    private static final Param<String> ONLY =
+            Param.text("stream", "Only this stream, such as shop/orders.").orElse("");
+    private static final Param<String> STREAM =
+            Param.text("stream", "The stream, such as shop/orders.").required();
+    private static final Param<String> FROM =
+            Param.text("from", "PARTITION/OFFSET: the value next of an unfinished check.")
+                    .orElse("0/0");
+
+    private TierRoutes() {}
+
+    static List<Route> routes() {
+        return List.of(
+                Route.get("/tier", "Show which offsets of each partition are in the tier.")
+                        .command("tier status")
+                        .params(ONLY, Param.NAMESPACE)
+                        .listing()
+                        .answersList(TierPartition.class, TierRoutes::status),
+                Route.post("/tier/verify", "Check the packs of a stream, until the timeout.")
+                        .command("tier verify")
+                        .params(STREAM, FROM)
+                        .answers(TierVerifyResult.class, TierRoutes::verify));
+    }
+
+    private static HttpAnswer<List<TierPartition>> status(Request request) {
+        String stream = request.get(ONLY).isEmpty() ? "" : fullName(request, ONLY);
+        return HttpAnswer.report(TierOverview.of(request, request.get(Param.NAMESPACE), stream));
+    }
+
+    private static HttpAnswer<TierVerifyResult> verify(Request request) {
+        Deadline deadline = Deadline.after(request.timeout());
+        TierVerification check =
+                new TierVerification(
+                        request, fullName(request, STREAM), Position.parse(request.get(FROM)));
+        return HttpAnswer.report(check.run((_, _, _) -> !deadline.isOver()));
+    }
+
+    private static String fullName(Request request, Param<String> param) {
+        ObjectRef ref = request.names().ref("Stream", request.get(param));
+        return ref.namespace() + "/" + ref.name();
+    }
+}
