@@ -14,6 +14,7 @@ import io.hadron.operations.tier.TierVerification;
 import io.hadron.operations.tier.TierVerification.Position;
 import io.hadron.operations.tier.TierVerifyResult;
 import io.hadron.operations.tier.TierVerifyResult.Damage;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ public final class TierCommand {
                 LongFunction<String> text) {
             return new Column<>(
                     title,
-                    row -> field.apply(row) instanceof Long value ? text.apply(value) : "-",
+                    row -> Optional.ofNullable(field.apply(row)).map(text::apply).orElse("-"),
                     true);
         }
     }
