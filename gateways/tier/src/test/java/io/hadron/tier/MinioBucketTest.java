@@ -106,6 +106,9 @@ class MinioBucketTest extends BucketContract {
                             List.<Answer<?>>of(
                                     absent.get("c/identity"),
                                     absent.put("c/identity"),
+                                    absent.put(
+                                            "c/s/0/a",
+                                            new BlockingBucket.Bytes(new byte[32 << 20])),
                                     absent.list("c/", "", 1),
                                     absent.delete("c/s/0/a")))
                     .allSatisfy(answer ->

@@ -32,7 +32,27 @@ public final class SharedBucket implements SharedStore {
 
     @Override
     public void put(String name, long size, Content content) throws IOException {
-        store.putNew(name, S3Body.of(content, size));
+        try {
+            store.putNew(name, S3Body.of(content, size));
+        } catch (S3Failure e) {
+            throw e.status() == 0 ? explained(e, name) : e;
+        }
+    }
+
+    /**
+     * A server that refuses a large upload closes the connection, and the JDK then drops its
+     * answer. An empty file gets the same refusal with its cause.
+     */
+    private IOException explained(S3Failure broken, String name) throws IOException {
+        String probe = name.substring(0, name.indexOf('/') + 1) + "write-test";
+        try {
+            store.putNew(probe, S3Body.of(new byte[0]));
+            return broken;
+        } catch (BackupStore.Taken _) {
+            return broken;
+        } catch (S3Failure e) {
+            return e.status() == 0 ? broken : e;
+        }
     }
 
     @Override
