@@ -9,6 +9,7 @@ import io.hadron.control.tier.PackBuilder;
 import io.hadron.control.tier.TierAnswer;
 import io.hadron.control.tier.TierBucket;
 import io.hadron.control.tier.UploadTurns;
+import io.hadron.core.tier.Catalog;
 import io.hadron.core.tier.PackList;
 import io.hadron.core.tier.PackRef;
 import io.hadron.core.tier.RowRules;
@@ -200,10 +201,22 @@ final class PackUpload {
     private void written(PackRef pack, TierBucket.Answer<Boolean> answer) {
         switch (answer) {
             case TierBucket.Done<Boolean> _ ->
-                    node.reads().readBack(tier.folder(), pack, found(_ -> add(pack)));
+                    node.reads()
+                            .readBack(tier.folder(), pack, back -> next(() -> checked(pack, back)));
             case TierBucket.Failed<Boolean>(String what) -> end(TierProblem.unreachable(what));
             case TierBucket.Missing<Boolean> _ ->
                     end(TierProblem.unreachable(node.bucket().location() + " does not exist"));
+        }
+    }
+
+    private void checked(PackRef pack, TierAnswer<Catalog> answer) {
+        switch (answer) {
+            case TierAnswer.Found<Catalog> _ -> add(pack);
+            case TierAnswer.Waiting<Catalog> waiting ->
+                    end(TierProblem.unreachable(waiting.what()));
+            // No row names this file, so no record is damaged.
+            case TierAnswer.Damaged<Catalog> bad ->
+                    end(TierProblem.unreachable("right after its upload, " + bad.what()));
         }
     }
 

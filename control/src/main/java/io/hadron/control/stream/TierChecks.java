@@ -9,7 +9,6 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.tier.LogSurvey;
 import io.hadron.core.tier.PackRetention;
-import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierRow;
 import io.hadron.storage.RetentionPolicy;
 import io.hadron.storage.SpaceState;
@@ -165,13 +164,14 @@ final class TierChecks {
         }
     }
 
+    /** The packs cannot outgrow their size while the partition is dormant, but they age. */
     private boolean needsLeader(LogSurvey survey) {
         TierRow row = tier.row();
         return hasRecordsBelow(
                         lacksRoom()
                                 ? Long.MAX_VALUE
                                 : Math.max(survey.local().highest(), survey.expiredEnd(row)))
-                || RowRules.mayExpire(row, packRetention(survey));
+                || (row.hasPacks() && row.oldestMs() < packRetention(survey).keptFromMs());
     }
 
     private boolean hasRecordsBelow(long mark) {

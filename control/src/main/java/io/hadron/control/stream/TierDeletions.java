@@ -2,7 +2,6 @@ package io.hadron.control.stream;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
-import io.hadron.control.share.Team;
 import io.hadron.control.tier.TierAnswer;
 import io.hadron.core.model.Retention;
 import io.hadron.core.tier.LogSurvey;
@@ -98,7 +97,7 @@ final class TierDeletions {
                     .reads()
                     .cutAt(
                             tier.packsOf(row),
-                            Team.UNLIMITED,
+                            new ReadRules(partition).ownTeam(),
                             mark,
                             answer -> partition.shard().execute(() -> found(mark, answer, reply)));
         }
@@ -142,7 +141,7 @@ final class TierDeletions {
     }
 
     boolean isIdle() {
-        return !searching;
+        return !searching && problem == null;
     }
 
     @Nullable TierProblem problem() {

@@ -9,6 +9,8 @@ import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierProblem;
 import io.hadron.core.tier.TierRow;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The offsets between the tier's end and a local log that begins later. Either a former leader has
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * rows of their packs. Shard thread only.
  */
 final class TierHole {
+    private static final Logger LOG = LoggerFactory.getLogger(TierHole.class);
+
     private final StreamController partition;
     private final PartitionTier tier;
     private final TierTerm term;
@@ -90,6 +94,15 @@ final class TierHole {
         long end = tier.diskFirst();
         // Packs are never deleted on a guess.
         if (end <= row.ownTrimsEnd() && !(row.hasPacks() && mayHavePacks())) {
+            if (mayHavePacks()) {
+                LOG.warn(
+                        "{} has found no pack in {} of {}, and takes its offsets {} to {} for deleted before tiering began",
+                        partition.place(),
+                        tier.folder(),
+                        term.node().bucket().location(),
+                        row.tierEnd(),
+                        end - 1);
+            }
             term.rows().want(RowRules.emptied(row, end));
         } else {
             problem =

@@ -1,8 +1,10 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.tier.PackReads;
 import io.hadron.control.tier.TierAnswer;
 import io.hadron.core.tier.Catalog;
 import io.hadron.core.tier.PackDamage;
+import io.hadron.core.tier.PackRef;
 import io.hadron.core.tier.TierRow;
 import io.hadron.core.tier.TieredLog;
 import io.hadron.proto.batch.Origins;
@@ -54,14 +56,40 @@ final class TierOrigins {
         }
         waiting.add(then);
         if (waiting.size() == 1) {
-            TieredLog packs = tier.packsOf(tier.row());
-            long term = partition.log().term();
-            Objects.requireNonNull(tier.node())
-                    .reads()
-                    .readBack(
-                            packs.folder(),
-                            packs.newest(),
-                            answer -> partition.shard().execute(() -> loaded(term, packs, answer)));
+            fetch(partition.log().term(), tier.packsOf(tier.row()));
+        }
+    }
+
+    /** Every catalog from the padding's end on has the origins, so a damaged one is passed over. */
+    private void fetch(long term, TieredLog packs) {
+        PackReads reads = Objects.requireNonNull(tier.node()).reads();
+        long base = packs.newest().base();
+        boolean earlierHasThem = base > packs.first() && base >= tier.paddedEnd();
+        reads.readBack(
+                packs.folder(),
+                packs.newest(),
+                answer -> {
+                    if (answer instanceof TierAnswer.Damaged && earlierHasThem) {
+                        reads.packAt(
+                                packs,
+                                base - 1,
+                                earlier ->
+                                        partition
+                                                .shard()
+                                                .execute(() ->
+                                                        passOver(term, packs, answer, earlier)));
+                    } else {
+                        partition.shard().execute(() -> loaded(term, packs, answer));
+                    }
+                });
+    }
+
+    private void passOver(
+            long term, TieredLog packs, TierAnswer<Catalog> damage, TierAnswer<PackRef> earlier) {
+        if (earlier instanceof TierAnswer.Found<PackRef>(PackRef pack)) {
+            fetch(term, new TieredLog(packs.folder(), pack, packs.first()));
+        } else {
+            loaded(term, packs, damage);
         }
     }
 

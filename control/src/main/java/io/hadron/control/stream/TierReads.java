@@ -194,7 +194,7 @@ final class TierReads {
                                     problemAt,
                                     tier.tierEnd(),
                                     1,
-                                    Team.UNLIMITED,
+                                    ownTeam(),
                                     result -> {
                                         probing = false;
                                         if (result instanceof ReadResult.Batches found) {
@@ -229,7 +229,7 @@ final class TierReads {
         }
         this.<Optional<Extent>>search(
                 from,
-                (reads, packs, then) -> reads.nextDelayed(packs, Team.UNLIMITED, from, then),
+                (reads, packs, then) -> reads.nextDelayed(packs, ownTeam(), from, then),
                 piece -> reply.answer(Math.clamp(piece.map(Extent::base).orElse(end), from, end)),
                 reply::fail);
     }
@@ -256,7 +256,7 @@ final class TierReads {
         }
         this.<Long>ask(
                 offset,
-                (reads, packs, answer) -> reads.recordsFrom(packs, Team.UNLIMITED, offset, answer),
+                (reads, packs, answer) -> reads.recordsFrom(packs, ownTeam(), offset, answer),
                 hiddenFor(offset, then),
                 _ -> then.accept(OptionalLong.empty()));
     }
@@ -287,6 +287,10 @@ final class TierReads {
         return row.hasPacks()
                 && tier.localFirst() <= row.tierEnd()
                 && row.tierEnd() <= partition.log().committedEnd();
+    }
+
+    private Team ownTeam() {
+        return new ReadRules(partition).ownTeam();
     }
 
     private void afterPause(Runnable action) {

@@ -3,6 +3,7 @@ package io.hadron.control.stream;
 import io.hadron.control.tier.NodeTier;
 import io.hadron.control.tier.TierSweeper;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.LocalRetention;
 import io.hadron.core.tier.LogSurvey;
 import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierProblem;
@@ -22,6 +23,8 @@ final class TierTerm {
     private final TierHole hole;
     private final TierSweeper.Sweep sweep;
     private boolean stopped;
+    private long agingEnd;
+    private long agingSinceMs;
 
     TierTerm(StreamController partition, PartitionTier tier, NodeTier node, ControlGroup group) {
         this.partition = partition;
@@ -78,11 +81,31 @@ final class TierTerm {
         partition
                 .trims()
                 .trimAsLeader(
-                        Math.max(tier.paddedEnd(), survey.trimMark(rows.committed(), lacksRoom)));
+                        Math.max(
+                                Math.max(tier.paddedEnd(), agedEnd()),
+                                survey.trimMark(rows.committed(), lacksRoom)));
         if (!hole.exists()) {
             deletions.expire(survey);
             uploads.consider(survey, lacksRoom);
         }
+    }
+
+    /**
+     * Returns an end that has been in the tier for {@code local.time}, or 0. Otherwise one
+     * timestamp from the future would keep all later records on the disk.
+     */
+    private long agedEnd() {
+        LocalRetention local = partition.spec().retention().local();
+        long nowMs = partition.clock().millis();
+        if (agingEnd <= partition.log().lowMark()) {
+            agingEnd = partition.trims().allowed(tier.tierEnd());
+            agingSinceMs = nowMs;
+        }
+        return (local != null
+                        && local.time() != null
+                        && nowMs - agingSinceMs >= local.time().toMillis())
+                ? agingEnd
+                : 0;
     }
 
     void rowCommitted() {
@@ -98,7 +121,8 @@ final class TierTerm {
     @Nullable TierProblem problem() {
         TierProblem worst =
                 TierProblem.worse(
-                        hole.problem(), TierProblem.worse(uploads.problem(), deletions.problem()));
+                        hole.problem(),
+                        withWayOut(TierProblem.worse(uploads.problem(), deletions.problem())));
         String unswept = sweep.problem();
         if (unswept != null) {
             worst =
@@ -113,6 +137,20 @@ final class TierTerm {
         return worst == null && isLate(rows.waitedMs())
                 ? TierProblem.behind("the cluster controller does not confirm changes of the tier")
                 : worst;
+    }
+
+    /** A trim to the tier's end needs no catalog, so it works whatever is damaged. */
+    private @Nullable TierProblem withWayOut(@Nullable TierProblem problem) {
+        return (problem != null
+                        && problem.kind() == TierProblem.Kind.DAMAGED
+                        && rows.wanted().hasPacks())
+                ? TierProblem.damaged(
+                        problem.what()
+                                + "; put the file back, or delete all tiered records: trim "
+                                + partition.place()
+                                + " before offset "
+                                + rows.wanted().tierEnd())
+                : problem;
     }
 
     /** Whether a delay deserves a finding. */

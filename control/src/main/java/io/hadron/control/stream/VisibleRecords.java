@@ -143,10 +143,6 @@ public record VisibleRecords(StreamController partition) {
     }
 
     /** Reads up to the next undecided record, and replaces dropped and emptied batches by gaps. */
-    void read(long from, int maxBytes, Consumer<ReadResult> then) {
-        read(from, maxBytes, Team.UNLIMITED, then);
-    }
-
     void read(long from, int maxBytes, Team team, Consumer<ReadResult> then) {
         partition.read(
                 from,

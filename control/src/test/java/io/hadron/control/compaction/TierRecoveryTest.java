@@ -35,6 +35,11 @@ class TierRecoveryTest extends TieredTrio {
         assertThat(keys()).containsExactly("a", "b", "c", "d", "e");
         assertThat(trio.leader().originAt(lost + 2)).isEqualTo(origin);
         assertThat(trio.leader().originAt(next)).isNotIn(0L, origin);
+
+        tier.bucket.files.remove(tier.packs().getLast());
+        trio.cutPower(List.of(3));
+        assertThat(read(lost)).isInstanceOf(ReadResult.Batches.class);
+        assertThat(trio.leader().originAt(lost)).isEqualTo(origin);
     }
 
     @Test

@@ -140,6 +140,28 @@ class TierUploadTest extends TieredTrio {
     }
 
     @Test
+    void aTimestampFromTheFutureDoesNotPinTheDisk() {
+        start(TIERED);
+        trio.timestampMs = trio.nowMs + 3_600_000;
+        assertLowMarks(move("a") + 1);
+    }
+
+    @Test
+    void missingCatalogsStopUploadsUntilTheAdviceIsFollowed() {
+        start(TIERED);
+        move("a");
+        long end = move("b") + 1;
+        tier.packs().forEach(tier.bucket.files::remove);
+        trio.lead(2);
+        long kept = move("c");
+        assertLowMarks(end);
+        assertThat(status().problem().what()).endsWith("before offset " + end);
+        assertThat(trim(end)).isEqualTo(end);
+        pass();
+        assertLowMarks(kept + 1);
+    }
+
+    @Test
     void aLowDiskOfAFollowerMovesEverything() {
         start(spec(Retention.UNLIMITED.withLocal(new LocalRetention(Duration.ofDays(1), null))));
         long offset = move("a");

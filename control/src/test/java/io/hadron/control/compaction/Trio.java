@@ -95,6 +95,7 @@ public final class Trio {
     final List<Integer> askedForRepair = new ArrayList<>();
     long heapBytes = 1 << 30;
     boolean keepsHouse = true;
+    long timestampMs = 1_000;
     int level = FeatureLevel.NEWEST;
 
     /** The members and learners of the next term. */

@@ -73,7 +73,7 @@ record TrioClient(Trio trio) {
             String[] parts = record.split("=", -1);
             assertThat(
                             builder.tryAppend(
-                                    1_000,
+                                    trio.timestampMs,
                                     parts[0].isEmpty() ? null : parts[0].getBytes(UTF_8),
                                     parts.length == 1 ? null : parts[1].getBytes(UTF_8),
                                     List.of()))
@@ -85,7 +85,7 @@ record TrioClient(Trio trio) {
                 new BatchInfo(
                         records.length,
                         bytes.limit(),
-                        1_000,
+                        trio.timestampMs,
                         view.producerId(),
                         view.producerEpoch(),
                         view.baseSequence(),

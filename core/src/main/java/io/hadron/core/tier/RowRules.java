@@ -46,14 +46,19 @@ public final class RowRules {
     /** Deletes the records below a cut. The row may have changed since the cut was looked up. */
     public static TierRow cut(TierRow row, PackCut cut, long wrongAfterMs) {
         PackRef newest = row.newest();
-        if (newest == null || cut.first() <= row.first()) {
+        if (newest == null || cut.first() < row.first()) {
             return row;
         }
         Extent rest = cut.rest();
+        // An equal cut only tells the age. Its totals may be those of an earlier chain of packs.
+        long bytes =
+                cut.first() == row.first()
+                        ? row.bytes()
+                        : newest.totals().bytes() - cut.before().bytes();
         return new TierRow(
                 cut.first(),
                 row.tierEnd(),
-                newest.totals().bytes() - cut.before().bytes(),
+                bytes,
                 newest,
                 row.ownTrimsEnd(),
                 row.paddedEnd(),
