@@ -640,7 +640,7 @@ export interface Finding {
   /** critical if work is refused, or data is at risk */
   severity: 'critical' | 'warning';
   /** a stable word for the trouble */
-  kind: 'node-down' | 'no-controller' | 'only-copy' | 'healing-blocked' | 'lost-replicas' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stray-records' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
+  kind: 'node-down' | 'no-controller' | 'only-copy' | 'healing-blocked' | 'lost-replicas' | 'tier-unreachable' | 'tier-damaged' | 'tier-conflict' | 'tier-behind' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stray-records' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
   /** such as `Group/shop/billing`, `Node/2` or `Cluster` */
   object: string;
   /** the trouble, for people */
@@ -657,7 +657,7 @@ export interface Finding {
   key?: string;
   /** the stream of the blocking message, the dead letters or the events, with its namespace */
   stream?: string;
-  /** the partition of the blocking message, or of the stopped mirror */
+  /** the partition of the blocking message, the stopped mirror or the tier's trouble */
   partition?: number;
   /** the offset of the blocking message */
   offset?: number;
@@ -2986,6 +2986,13 @@ export interface StreamSpec {
     time?: string;
     /** The bytes that each partition keeps. At least 1MiB. */
     size?: string;
+    /** What stays on the nodes' disks. Older records move to the tier. */
+    local?: {
+      /** Records older than this leave the disks. At least 1s. */
+      time?: string;
+      /** The bytes that each partition keeps on disk. At least 1MiB. */
+      size?: string;
+    };
     /** Keeps only the newest record of each key. */
     compact?: boolean;
     /** How long a replaced record stays after its arrival. */
@@ -3066,7 +3073,7 @@ export interface StreamStatusPartition {
   lowMark: number;
   /** the offset after the last committed record */
   committedEnd: number;
-  /** the size of one copy, before compression by the storage */
+  /** the size of one copy, including the records in the tier, before compression by the storage */
   sizeBytes: number;
   /** whether it rests until its next use */
   dormant: boolean;
@@ -3094,6 +3101,60 @@ export interface TaskLineCause {
 
 /** One record, or a list of them. */
 export type TaskOutput = NewRecord | NewRecord[];
+
+/** The tiered storage of a partition. The figures of its local log are missing while its leader does not answer. */
+export interface TierPartition {
+  /** the stream, with its namespace */
+  stream: string;
+  /** its index, from 0 */
+  partition: number;
+  /** the first offset that can be read */
+  first: number;
+  /** the first offset on the leader's disk */
+  localFirst?: number;
+  /** the offset after the last one in the tier */
+  tierEnd: number;
+  /** the offset after the last committed record */
+  end?: number;
+  /** the size of the records in the tier */
+  tierBytes: number;
+  /** the size of the records on the leader's disk, some of which may be in the tier too */
+  localBytes?: number;
+  /** the size of the records that are not in the tier yet */
+  pendingBytes?: number;
+  /** the obstacle to uploads or reads; empty = none */
+  problem: string;
+}
+
+/** The result of a verification of the tier. */
+export interface TierVerifyResult {
+  /** the stream, with its namespace */
+  stream: string;
+  /** whether the check has reached the end, and has found no damage */
+  ok: boolean;
+  /** the number of checked packs */
+  packs: number;
+  /** the number of checked bytes */
+  bytes: number;
+  /** the offsets that cannot be read */
+  damaged: TierVerifyResultDamage[];
+  /** the value of `from` that continues an unfinished check */
+  next?: string;
+}
+
+/** Offsets that are missing from the tier, or corrupt. */
+export interface TierVerifyResultDamage {
+  /** the pack, relative to `tier.url`; empty if no pack is known for these offsets */
+  file: string;
+  /** the index of the partition */
+  partition: number;
+  /** the first offset concerned */
+  first: number;
+  /** the offset after the last one concerned */
+  end: number;
+  /** what is wrong */
+  problem: string;
+}
 
 /** An access token, without its secret. */
 export interface TokenRow {

@@ -116,7 +116,14 @@ class CommandRoutesTest {
                         "topic request");
         // The tour's own calls of the last two change nothing.
         Set<String> harmless =
-                Set.of("lint", "plan", "login", "logout", "tx outcome", "cluster upgrade");
+                Set.of(
+                        "lint",
+                        "plan",
+                        "tier verify",
+                        "login",
+                        "logout",
+                        "tx outcome",
+                        "cluster upgrade");
         Map<String, String> renamed =
                 Map.of(
                         "cluster secure",

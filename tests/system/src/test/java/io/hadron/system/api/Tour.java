@@ -17,6 +17,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +60,11 @@ final class Tour implements AutoCloseable {
     private final Map<String, Transaction> transactions = new HashMap<>();
 
     Tour(Path data) throws Exception {
-        node = new InProcessNode(data, "security.mode=required");
+        node =
+                new InProcessNode(
+                        data,
+                        "security.mode=required",
+                        "tier.url=" + Files.createDirectory(data.resolveSibling("tier")));
         source = new InProcessNode();
         fillSource();
         token = node.adminToken();
