@@ -12,6 +12,7 @@ import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
 import io.hadron.server.api.kafkagroup.KafkaGroupHost;
+import io.hadron.server.api.tier.LedTiers;
 import io.hadron.server.audit.AuditFile;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.cluster.SecurityFit;
@@ -369,6 +370,11 @@ public final class HadronNode implements AutoCloseable {
         metrics.byStream().source(new StreamSample(partitions, store));
         metrics.pipelines().source(new PipelineSample(partitions));
         metrics.schedules(api::ledSchedules);
+        var tier = partitions.tier();
+        if (tier != null) {
+            var led = new LedTiers(identity.self(), controller::metadata, partitions);
+            metrics.tier(led::all, tier::requests, tier::errors);
+        }
         metrics.groupLag(
                 new GroupLagSample(controller::metadata, partitions, KafkaGroupHost.of(api)));
         metrics.replication(
