@@ -31,7 +31,8 @@ final class DeliveryPump {
     private final StreamController partition;
     private final ChannelTable channels;
     private final ReadMemory memory;
-    private final HeadLimit limit;
+    private final HeadLimit limit = new Limits();
+    private final GroupDirectory directory;
     private final HeapLimit heap;
     private final Map<ObjectId, HeldBatches> held = new TreeMap<>();
     private boolean paused;
@@ -58,17 +59,24 @@ final class DeliveryPump {
         this.channels = channels;
         this.memory = memory;
         this.heap = heap;
-        this.limit =
-                (group, head) ->
-                        Math.min(
-                                heap.of(group, head),
-                                partition.intents().undecidedFrom(head) == null
-                                        ? Long.MAX_VALUE
-                                        : partition
-                                                .visible()
-                                                .headLimit(
-                                                        head,
-                                                        directory.waitsForTransactions(group)));
+        this.directory = directory;
+    }
+
+    private final class Limits implements HeadLimit {
+        @Override
+        public long of(ObjectId group, long head) {
+            long room = heap.of(group, head);
+            if (partition.intents().undecidedFrom(head) == null) {
+                return room;
+            }
+            boolean waits = directory.waitsForTransactions(group);
+            return Math.min(room, partition.visible().headLimit(head, waits));
+        }
+
+        @Override
+        public long readableFrom(ObjectId group) {
+            return stalled != null && stalled.defersRetries(group) ? partition.localFirst() : 0;
+        }
     }
 
     /** Hands out all messages that are in memory, and starts reads from disk for the others. */
@@ -202,7 +210,7 @@ final class DeliveryPump {
         return stalled == null ? null : stalled.problem(group);
     }
 
-    /** The group has got its batches, or has been moved. */
+    /** The group has been moved. */
     void endStall(ObjectId group) {
         if (stalled != null) {
             stalled.forget(group);
@@ -210,7 +218,9 @@ final class DeliveryPump {
     }
 
     private void deliver(DeliveryPlan plan, List<StoredBatch> batches) {
-        endStall(plan.group());
+        if (stalled != null) {
+            stalled.served(plan.group());
+        }
         // The socket may have filled during the read.
         if (channels.postpone(plan)) {
             batches.forEach(batch -> batch.payload().release());

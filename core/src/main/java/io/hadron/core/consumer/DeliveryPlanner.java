@@ -24,6 +24,10 @@ final class DeliveryPlanner {
         long most = Math.min(room, leader.creditOf(member));
         OffsetRanges due =
                 group.waiting().due(request.nowMs(), most, ConsumerLimits.MAX_DELIVERY_RANGES);
+        if (!due.isEmpty() && group.settings().byKey() == null && !group.settings().strictOrder()) {
+            long readable = request.limit().readableFrom(group.id());
+            due = due.first() < readable ? due.minus(due.below(readable)) : due;
+        }
         if (!due.isEmpty()) {
             OffsetRanges chosen =
                     retriesAlone(group, Promotions.avoid(group, leader, due, request.nowMs()));

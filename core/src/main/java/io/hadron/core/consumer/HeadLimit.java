@@ -9,4 +9,12 @@ public interface HeadLimit {
 
     /** Returns the first offset from the head on that the group must not pass now. */
     long of(ObjectId group, long head);
+
+    /**
+     * Returns the offset below which a group's records cannot be read now. A group without an order
+     * hands out other messages meanwhile.
+     */
+    default long readableFrom(ObjectId group) {
+        return 0;
+    }
 }
