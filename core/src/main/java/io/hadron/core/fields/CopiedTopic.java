@@ -34,9 +34,21 @@ public record CopiedTopic(StreamSpec spec, Labels labels, List<Difference> diffe
             int factor,
             int usableNodes,
             long largestRecord) {
-        TopicMapping mapping = new TopicMapping(largestRecord, FeatureLevel.FROM_KAFKA);
+        return of(inForce, own, factor, usableNodes, largestRecord, false);
+    }
+
+    /** As above. A tiered topic stays tiered if this cluster has a tier. */
+    public static CopiedTopic of(
+            Map<String, String> inForce,
+            Set<String> own,
+            int factor,
+            int usableNodes,
+            long largestRecord,
+            boolean hasTier) {
+        boolean tiered = hasTier && TopicTier.isOn(inForce);
+        TopicMapping mapping = new TopicMapping(largestRecord, FeatureLevel.TIERING);
         List<Difference> differences = new ArrayList<>();
-        TopicLabels configs = kept(inForce, own, differences);
+        TopicLabels configs = kept(inForce, own, tiered, differences);
         int replicas =
                 Math.clamp(
                         Math.min(TopicReplicas.replicas(factor, usableNodes), usableNodes),
@@ -62,7 +74,7 @@ public record CopiedTopic(StreamSpec spec, Labels labels, List<Difference> diffe
         new TreeMap<>(inForce)
                 .forEach((name, value) -> {
                     String effect =
-                            isField(name)
+                            isField(name, tiered)
                                     ? moved(name, inForce, actual)
                                     : ignored(
                                             name,
@@ -81,36 +93,45 @@ public record CopiedTopic(StreamSpec spec, Labels labels, List<Difference> diffe
     }
 
     private static TopicLabels kept(
-            Map<String, String> inForce, Set<String> names, List<Difference> differences) {
+            Map<String, String> inForce,
+            Set<String> names,
+            boolean tiered,
+            List<Difference> differences) {
         Map<String, String> own = new TreeMap<>();
         Map<String, String> inherited = new TreeMap<>();
         // The fields, the old limit of timestamps and the factor always have room.
-        int room = Labels.MAX_COUNT - TopicMapping.DEFAULTS.size() - 2;
+        int room =
+                Labels.MAX_COUNT
+                        - TopicMapping.DEFAULTS.size()
+                        - 2
+                        - (tiered ? TopicTier.CONFIGS.size() : 0);
         new TreeMap<>(inForce)
                 .forEach((name, value) -> {
                     boolean fits = Labels.problem(TopicLabels.OWN + name, value) == null;
                     if (!names.contains(name)) {
                         if (fits
-                                && isField(name)
+                                && isField(name, tiered)
                                 && !value.equals(TopicMapping.DEFAULTS.get(name))) {
                             inherited.put(name, value);
                         }
-                    } else if (!fits || (own.size() >= room && !isField(name))) {
+                    } else if (!fits || (own.size() >= room && !isField(name, tiered))) {
                         differences.add(
                                 new Difference(name, value, "is left out: no label can hold it"));
-                    } else if (!isTiered(name, value)) {
+                    } else if (tiered || !isTiered(name, value)) {
                         own.put(name, value);
                     }
                 });
         return new TopicLabels(own, inherited);
     }
 
-    private static boolean isField(String name) {
-        return TopicMapping.DEFAULTS.containsKey(name) || name.equals(TopicMapping.DIFFERENCE);
+    private static boolean isField(String name, boolean tiered) {
+        return TopicMapping.DEFAULTS.containsKey(name)
+                || name.equals(TopicMapping.DIFFERENCE)
+                || (tiered && TopicTier.CONFIGS.contains(name));
     }
 
     private static boolean isTiered(String name, String value) {
-        return name.equals("remote.storage.enable") && value.equals("true");
+        return name.equals(TopicTier.ENABLE) && value.equals("true");
     }
 
     /**
@@ -152,7 +173,7 @@ public record CopiedTopic(StreamSpec spec, Labels labels, List<Difference> diffe
                     value.equals("true")
                             ? "a partition without a majority waits for an operator"
                             : null;
-            case "remote.storage.enable" ->
+            case TopicTier.ENABLE ->
                     isTiered(name, value) ? "all records are stored on the nodes" : null;
             default -> own ? "is kept as a label, without effect" : null;
         };

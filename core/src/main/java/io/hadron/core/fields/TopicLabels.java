@@ -2,6 +2,7 @@ package io.hadron.core.fields;
 
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.Timestamps;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,15 +57,21 @@ public record TopicLabels(Map<String, String> own, Map<String, String> inherited
 
     /** Leaves out the own values that the spec shows by itself. */
     public TopicLabels neededBy(StreamSpec spec, TopicMapping mapping) {
-        TopicLabels needed = this;
+        TopicLabels needed = withoutIfShown(TopicTier.CONFIGS, own, spec, mapping);
         for (String name : TopicMapping.DEFAULTS.keySet()) {
-            Map<String, String> rest = new TreeMap<>(needed.own);
-            if (rest.remove(name) != null) {
-                TopicLabels fewer = new TopicLabels(rest, inherited);
-                needed = fewer.explicit(spec, mapping).equals(own) ? fewer : needed;
-            }
+            needed = needed.withoutIfShown(List.of(name), own, spec, mapping);
         }
         return needed;
+    }
+
+    private TopicLabels withoutIfShown(
+            List<String> names, Map<String, String> shown, StreamSpec spec, TopicMapping mapping) {
+        Map<String, String> rest = new TreeMap<>(own);
+        if (!rest.keySet().removeAll(names)) {
+            return this;
+        }
+        TopicLabels fewer = new TopicLabels(rest, inherited);
+        return fewer.explicit(spec, mapping).equals(shown) ? fewer : this;
     }
 
     /**

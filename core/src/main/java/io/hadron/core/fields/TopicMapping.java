@@ -53,7 +53,11 @@ public record TopicMapping(long largestRecord, int level) {
             bytes = StreamSpec.DEFAULT_MAX_RECORD_SIZE.bytes();
         }
         long mostBytes = Math.max(largestRecord, spec.maxRecordSize().bytes());
-        return spec.withRetention(retention(configs))
+        Retention total = retention(configs);
+        return spec.withRetention(
+                        level < FeatureLevel.TIERING
+                                ? total
+                                : total.withLocal(TopicTier.local(total, configs)))
                 .withMaxRecordSize(new DataSize(Math.clamp(bytes, 1, mostBytes)))
                 .withTimestamps(
                         level < FeatureLevel.FROM_KAFKA
@@ -80,6 +84,7 @@ public record TopicMapping(long largestRecord, int level) {
                 yielded = inForce(apply(spec, mended), policy);
             }
         }
+        values.putAll(TopicTier.overridden(spec.retention(), configs));
         return values;
     }
 
@@ -149,7 +154,7 @@ public record TopicMapping(long largestRecord, int level) {
         return within.equals(Retention.MAX_TIME) ? kept : kept.withCompactWithin(within);
     }
 
-    private static Retention limits(long timeMs, long bytes) {
+    static Retention limits(long timeMs, long bytes) {
         return new Retention(
                 timeMs < 0 || timeMs > Retention.MAX_TIME.toMillis() ? null : time(timeMs),
                 bytes < 0 || bytes == Long.MAX_VALUE

@@ -43,6 +43,7 @@ public final class KafkaTopics {
                     StreamFields.REPLICAS,
                     StreamFields.MAX_RECORD_SIZE,
                     StreamFields.WAS_COMPACTED,
+                    StreamFields.LOCAL,
                     StreamFields.MIRROR);
 
     final NavigableSet<String> names;

@@ -6,6 +6,7 @@ import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.fields.TopicLabels;
 import io.hadron.core.fields.TopicMapping;
 import io.hadron.core.fields.TopicReplicas;
+import io.hadron.core.fields.TopicTier;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.QualifiedName;
@@ -27,6 +28,7 @@ record TopicConfigs(StreamSpec spec, Labels labels, TopicMapping mapping) {
     static final ConfigKeys KEYS = keys();
 
     private static final Map<String, String> DEFAULTS = commonDefaults();
+    private static final String NO_UPLOADS = "remote.log.copy.disable";
     private static final List<String> OF_COMPACTION =
             List.of(
                     TopicMapping.POLICY,
@@ -96,6 +98,12 @@ record TopicConfigs(StreamSpec spec, Labels labels, TopicMapping mapping) {
         SortedMap<String, String> before = stored(labels).explicit(spec, mapping);
         Map<String, String> next = change.applyTo(before, inherited(), KEYS);
         if (change.replaces()
+                && spec.retention().isTiered()
+                && !next.containsKey(TopicTier.ENABLE)) {
+            // A tool that knows nothing of the tier must not end it, and so fill the disks.
+            TopicTier.CONFIGS.forEach(name -> next.computeIfAbsent(name, before::get));
+        }
+        if (change.replaces()
                 && spec.retention().compact()
                 && mapping.level() < FeatureLevel.FROM_KAFKA) {
             before.keySet().retainAll(OF_COMPACTION);
@@ -120,6 +128,7 @@ record TopicConfigs(StreamSpec spec, Labels labels, TopicMapping mapping) {
                             + FeatureLevel.FROM_KAFKA
                             + "; raise the level with: hadron cluster upgrade");
         }
+        checkTier(configs, before);
         StreamSpec next = mapping.apply(spec, after.asked());
         SortedMap<String, String> marks = new TreeMap<>(labels.values());
         marks.keySet().removeAll(before.labels().keySet());
@@ -145,13 +154,33 @@ record TopicConfigs(StreamSpec spec, Labels labels, TopicMapping mapping) {
     }
 
     static void refuseUnsupported(Map<String, String> configs) {
-        if ("true".equals(configs.get("remote.storage.enable"))) {
-            throw new InvalidConfigurationException(
-                    "remote.storage.enable must be false: Hadron has no tiered storage");
-        }
         if (TopicMapping.hasConflictingLags(configs)) {
             throw new InvalidConfigurationException(
                     TopicMapping.LAG + " is above " + TopicMapping.MAX_LAG);
+        }
+    }
+
+    /** The planner checks the limits, and that the nodes have a tier. */
+    private void checkTier(Map<String, String> configs, TopicLabels before) {
+        if (!TopicTier.isOn(configs)) {
+            return;
+        }
+        if (mapping.level() < FeatureLevel.TIERING) {
+            throw new InvalidConfigurationException(
+                    TopicTier.ENABLE
+                            + " needs feature level "
+                            + FeatureLevel.TIERING
+                            + "; raise the level with: hadron cluster upgrade");
+        }
+        // A label from before a document turned tiering on must not block all changes.
+        boolean outdated =
+                spec.retention().isTiered() && "true".equals(before.own().get(NO_UPLOADS));
+        if ("true".equals(configs.get(NO_UPLOADS)) && !outdated) {
+            throw new InvalidConfigurationException(
+                    NO_UPLOADS
+                            + " must be false; "
+                            + TopicTier.ENABLE
+                            + "=false stops the uploads, and keeps the uploaded records readable");
         }
     }
 

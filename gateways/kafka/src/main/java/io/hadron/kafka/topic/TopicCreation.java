@@ -6,6 +6,7 @@ import io.hadron.core.cluster.planner.ReplicaMinimum;
 import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.core.fields.TopicLabels;
 import io.hadron.core.fields.TopicMapping;
+import io.hadron.core.fields.TopicTier;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.Labels;
@@ -75,6 +76,11 @@ record TopicCreation(
             settings.forEach(
                     (name, value) -> configs.put(name, TopicConfigs.KEYS.checked(name, value)));
             TopicConfigs.refuseUnsupported(configs);
+            if (TopicTier.isOn(configs)) {
+                throw new InvalidConfigurationException(
+                        TopicTier.ENABLE
+                                + " cannot be a default, since compacted topics cannot be tiered; set it on each topic");
+            }
             return configs;
         } catch (InvalidConfigurationException e) {
             throw new ConfigException(

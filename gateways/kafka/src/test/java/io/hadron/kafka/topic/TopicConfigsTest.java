@@ -7,8 +7,11 @@ import io.hadron.core.fields.CopiedTopic;
 import io.hadron.core.fields.StreamHazard;
 import io.hadron.core.fields.TopicLabels;
 import io.hadron.core.fields.TopicMapping;
+import io.hadron.core.fields.TopicTier;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.LocalRetention;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
@@ -23,6 +26,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicConfigsTest {
@@ -123,7 +127,12 @@ class TopicConfigsTest {
                         "delete,compact",
                         "CreateTime",
                         "LogAppendTime");
-        Stream.concat(TopicMapping.DEFAULTS.keySet().stream(), Stream.of(TopicMapping.DIFFERENCE))
+        if (random.nextBoolean()) {
+            configs.put(TopicTier.ENABLE, Boolean.toString(random.nextBoolean()));
+        }
+        Stream.concat(
+                        TopicMapping.DEFAULTS.keySet().stream(),
+                        Stream.of(TopicMapping.DIFFERENCE, TopicTier.TIME, TopicTier.SIZE))
                 .forEach(name -> {
                     String value =
                             values.get(
@@ -145,6 +154,8 @@ class TopicConfigsTest {
         assertThat(limited.spec()).isEqualTo(old.spec());
         assertThat(limited.explicit()).containsOnlyKeys("message.timestamp.after.max.ms");
         assertThatThrownBy(() -> change(old, OpType.SET, "message.timestamp.type=LogAppendTime"))
+                .hasMessageContaining("cluster upgrade");
+        assertThatThrownBy(() -> change(old, OpType.SET, "remote.storage.enable=true"))
                 .hasMessageContaining("cluster upgrade");
         var reset = new ConfigChange((byte) 2, "t", List.of(), true);
         assertThat(
@@ -180,6 +191,63 @@ class TopicConfigsTest {
         assertThat(copy.differences())
                 .map(CopiedTopic.Difference::config)
                 .containsExactlyElementsOf(own.keySet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "flush.ms=1, PT24H,",
+        "retention.ms=5000 local.retention.ms=-2, PT5S,",
+        "retention.bytes=2097152, , 2097152",
+        "retention.ms=5000 local.retention.bytes=1, PT5S, 1048576",
+        "retention.ms=5000 local.retention.ms=0, PT1S,",
+        "local.retention.ms=-1, P36525D,"
+    })
+    void unsetLocalLimitsEqualTheTotalOnes(String text, Duration time, Long bytes) {
+        TopicConfigs off = change(PLAIN, OpType.SET, text);
+        TopicConfigs on = change(off, OpType.SET, "remote.storage.enable=true");
+
+        assertThat(off.spec().retention().local()).isNull();
+        assertThat(on.spec().retention().local())
+                .isEqualTo(new LocalRetention(time, bytes == null ? null : new DataSize(bytes)));
+        assertThat(change(on, OpType.DELETE, "remote.storage.enable=")).isEqualTo(off);
+    }
+
+    @Test
+    void theLocalLimitsOfADocumentOutlastOtherChanges() {
+        var local = new LocalRetention(Duration.ofDays(1), null);
+        var tiered =
+                new TopicConfigs(
+                        StreamSpec.standard().withRetention(Retention.UNLIMITED.withLocal(local)),
+                        Labels.NONE,
+                        MAPPING);
+
+        TopicConfigs limited =
+                change(tiered, OpType.SET, "retention.ms=900000000 retention.bytes=5000000");
+
+        assertThat(limited.spec().retention().local()).isEqualTo(local);
+        assertThat(limited.labels()).isEqualTo(Labels.NONE);
+        assertThat(limited.changed(new ConfigChange((byte) 2, "t", List.of(), true)))
+                .isEqualTo(tiered);
+    }
+
+    @Test
+    void aCopiedTopicIsTieredOnlyWhereThereIsATier() {
+        Map<String, String> source = pairs("remote.storage.enable=true local.retention.ms=5000");
+        CopiedTopic with = CopiedTopic.of(source, Set.of(TopicTier.ENABLE), 3, 3, LARGEST, true);
+        CopiedTopic without = CopiedTopic.of(source, source.keySet(), 3, 3, LARGEST, false);
+
+        assertThat(with.spec().retention().local().time()).hasSeconds(5);
+        assertThat(with.differences()).isEmpty();
+        assertThat(without.differences()).hasSize(2);
+        assertThat(
+                        change(
+                                        new TopicConfigs(without.spec(), without.labels(), MAPPING),
+                                        OpType.SET,
+                                        "flush.ms=1")
+                                .spec()
+                                .retention())
+                .isEqualTo(without.spec().retention())
+                .isEqualTo(Retention.UNLIMITED);
     }
 
     @Test
@@ -239,7 +307,7 @@ class TopicConfigsTest {
                 "retention.ms=x",
                 "retention.ms=-2",
                 "cleanup.policy=zip",
-                "remote.storage.enable=true",
+                "remote.storage.enable=true remote.log.copy.disable=true",
                 "min.compaction.lag.ms=9000 max.compaction.lag.ms=8000"
             })
     void badConfigsAreRefused(String text) {

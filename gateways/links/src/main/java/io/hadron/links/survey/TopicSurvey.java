@@ -3,8 +3,10 @@ package io.hadron.links.survey;
 import static io.hadron.links.survey.KafkaSurvey.await;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.TierUse;
 import io.hadron.core.cluster.placement.Placement;
 import io.hadron.core.fields.CopiedTopic;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.operations.link.KafkaTopics;
 import io.hadron.proto.wire.LinkKafkaTopic;
@@ -111,8 +113,10 @@ record TopicSurvey(KafkaSurvey survey, ServerConfig config, MetadataView view, b
                 Math.max(
                         Placement.usable(view),
                         config.cluster().replicaMinimum().nodesNeeded(view));
+        boolean hasTier =
+                view.featureLevel() >= FeatureLevel.TIERING && TierUse.nodesWithout(view).isEmpty();
         CopiedTopic copy =
-                CopiedTopic.of(inForce, own, factor, nodes, config.limits().recordBytes());
+                CopiedTopic.of(inForce, own, factor, nodes, config.limits().recordBytes(), hasTier);
         for (CopiedTopic.Difference each : copy.differences()) {
             survey.omit("config", each.config() + "=" + each.value(), each.effect(), topic.name());
         }
