@@ -53,7 +53,8 @@ public final class ExactStart implements PartitionReader {
 
     private void begin() {
         if (!isFinal()) {
-            if (start <= partition.log().lowMark() && poll.ask(start, partition.watchers()::wake)) {
+            if (start <= partition.firstBatchOffset()
+                    && poll.ask(start, partition.watchers()::wake)) {
                 timer = partition.shard().schedule(PATIENCE_MS, this::overdue);
             } else {
                 partition.transactions().appendKafkaStart(start);
@@ -73,7 +74,11 @@ public final class ExactStart implements PartitionReader {
     }
 
     private boolean isFinal() {
-        return start <= partition.intents().kafkaStart() || start <= poll.storedByAll();
+        PartitionTier tier = partition.tier();
+        // The low marks of a tiered partition say nothing about deletion.
+        return start <= partition.intents().kafkaStart()
+                || (tier != null && start <= tier.row().first())
+                || start <= Math.min(poll.storedByAll(), partition.firstBatchOffset());
     }
 
     @Override

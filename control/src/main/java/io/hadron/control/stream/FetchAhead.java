@@ -4,10 +4,12 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FetchAhead {
     private static final long KEEP_MS = 1_000;
+
+    final TierFetches tier;
 
     private final ReadMemory memory;
     private final Map<StreamController, Next> expected = new ConcurrentHashMap<>();
@@ -32,7 +36,8 @@ public final class FetchAhead {
     /**
      * @param memory shared by all connections of the node
      */
-    public FetchAhead(ReadMemory memory) {
+    public FetchAhead(ReadMemory memory, Supplier<Team> team) {
+        this.tier = new TierFetches(memory, team);
         this.memory = memory;
     }
 
@@ -67,11 +72,11 @@ public final class FetchAhead {
         }
     }
 
-    private static List<StoredBatch> batchesOf(ReadResult result) {
+    static List<StoredBatch> batchesOf(ReadResult result) {
         return result instanceof ReadResult.Batches found ? found.batches() : List.of();
     }
 
-    private static void release(ReadResult result) {
+    static void release(ReadResult result) {
         batchesOf(result).forEach(batch -> batch.payload().release());
     }
 

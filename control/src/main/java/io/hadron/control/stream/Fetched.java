@@ -4,8 +4,9 @@ package io.hadron.control.stream;
  * The answer of one partition to a {@link SharedFetch}, beside its batches. {@link KafkaOffsets}
  * explains the offsets.
  *
- * @param passed the last of the hidden offsets that follow the records and end the readable log, or
- *     {@link #NONE}. The reader must be moved past it, or it would lag for ever
+ * @param passed the last of the hidden offsets that follow the records and end the readable log or
+ *     a read from the tier, or {@link #NONE}. The reader must be moved past it, or it would lag for
+ *     ever
  * @param passedTerm the term of that offset
  */
 public record Fetched(

@@ -38,6 +38,25 @@ public record KafkaOffsets(StreamController partition) {
         return committedOnly ? lastStable() : highWatermark();
     }
 
+    /** The first offset that can be read without the tier. */
+    long localStart() {
+        return Math.clamp(partition.localFirst(), start(), highWatermark());
+    }
+
+    /** The first offset that the tier lacks; at least {@link #start}. */
+    long tierEnd() {
+        PartitionTier tier = partition.tier();
+        return tier == null ? start() : Math.max(start(), tier.tierEnd());
+    }
+
+    /**
+     * Returns the term of an offset, or {@link #ANY_TERM} in the tier, whose terms a replica
+     * forgets. With too low a term, a consumer would see a truncation at the next leader.
+     */
+    long termAt(long offset) {
+        return partition.isTiered(offset) ? ANY_TERM : partition.log().terms().termAt(offset);
+    }
+
     /** Returns why the partition cannot answer a request that expects this term, or null. */
     public @Nullable Failure refusal(long expectedTerm) {
         if (!partition.isServing()) {
@@ -68,7 +87,7 @@ public record KafkaOffsets(StreamController partition) {
             case ReadResult.Batches _ -> from < start() ? outOfRange(from) : null;
             case ReadResult.Deleted _ -> outOfRange(from);
             case ReadResult.Overloaded(String what) -> Failures.of(ErrorCode.OVERLOADED, what);
-            case ReadResult.TierWait(String what) -> Failures.of(ErrorCode.OVERLOADED, what);
+            case ReadResult.TierWait(String what) -> Failures.tierWait(partition.place(), what);
             case ReadResult.Damaged(long offset, String what) ->
                     Failures.of(
                             ErrorCode.STORAGE_DAMAGED,

@@ -2,6 +2,7 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Reply;
+import io.hadron.control.share.Team;
 import io.hadron.proto.wire.Failure;
 
 /** A question about the offsets of a partition, as Kafka's protocol asks it. */
@@ -21,14 +22,20 @@ public sealed interface OffsetQuestion {
     /** The first visible record with the highest timestamp. */
     record Youngest(boolean committedOnly) implements OffsetQuestion {}
 
-    /** An offset in remote storage, which no partition has. */
-    record Tiered() implements OffsetQuestion {}
+    /** The first offset on the leader's disk. */
+    record LocalStart() implements OffsetQuestion {}
+
+    /** The last offset in the tier. */
+    record LastTiered() implements OffsetQuestion {}
+
+    /** The first offset that a tiered partition still has to upload. */
+    record FirstPending() implements OffsetQuestion {}
 
     /** The end of the last term that is not above this one. */
     record EndOfTerm(long term) implements OffsetQuestion {}
 
     /** Answers on the partition's shard, which must also be the caller. */
-    default void ask(StreamController partition, long expectedTerm, Reply<Found> reply) {
+    default void ask(StreamController partition, long expectedTerm, Team team, Reply<Found> reply) {
         KafkaOffsets offsets = new KafkaOffsets(partition);
         Failure refusal = offsets.refusal(expectedTerm);
         if (refusal != null) {
@@ -37,27 +44,48 @@ public sealed interface OffsetQuestion {
         }
         ReplicaLog log = partition.log();
         switch (this) {
-            case Start() ->
-                    reply.answer(
-                            new Found(offsets.start(), log.terms().termAt(offsets.start()), -1));
+            case Start() -> reply.answer(at(offsets, offsets.start()));
+            case LocalStart() -> reply.answer(at(offsets, offsets.localStart()));
             case End(boolean committedOnly) ->
                     reply.answer(new Found(offsets.end(committedOnly), log.term(), -1));
             case AtTime(long timeMs, boolean committedOnly) ->
-                    new RecordSearch(offsets, committedOnly, reply).atTime(timeMs);
+                    new RecordSearch(offsets, committedOnly, team, reply).atTime(timeMs);
             case Youngest(boolean committedOnly) ->
-                    new RecordSearch(offsets, committedOnly, reply).youngest();
-            case Tiered() -> reply.answer(Found.NOTHING);
-            case EndOfTerm(long term) -> reply.answer(endOf(log, term));
+                    new RecordSearch(offsets, committedOnly, team, reply).youngest();
+            case LastTiered() ->
+                    reply.answer(
+                            offsets.tierEnd() > offsets.start()
+                                    ? at(offsets, offsets.tierEnd() - 1)
+                                    : Found.NOTHING);
+            case FirstPending() ->
+                    reply.answer(
+                            partition.spec().retention().isTiered()
+                                    ? at(offsets, offsets.tierEnd())
+                                    : Found.NOTHING);
+            case EndOfTerm(long term) -> reply.answer(endOf(partition, term));
         }
     }
 
-    private static Found endOf(ReplicaLog log, long term) {
+    private static Found at(KafkaOffsets offsets, long offset) {
+        return new Found(offset, offsets.termAt(offset), -1);
+    }
+
+    /**
+     * A term that this replica has forgotten ends with the first known one, which is never too
+     * early.
+     */
+    private static Found endOf(StreamController partition, long term) {
+        ReplicaLog log = partition.log();
         if (term < 0 || term > log.term()) {
             return Found.NOTHING;
         }
         long end = log.terms().endOf(term, log.committedEnd());
         // As in Kafka, an earlier term without records is answered with the one before it.
         long known = term == log.term() ? term : log.terms().termAt(end - 1);
+        if (partition.isTiered(end) && partition.losses().any()) {
+            // The tier still has the records that the recovered log lacked.
+            return new Found(partition.localFirst(), term, -1);
+        }
         return new Found(end, known == 0 ? term : known, -1);
     }
 }

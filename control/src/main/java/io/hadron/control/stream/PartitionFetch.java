@@ -10,6 +10,7 @@ import io.hadron.proto.wire.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,7 @@ final class PartitionFetch implements PartitionReader {
     private long position;
     private int bytes;
     private boolean waits;
+    private boolean usesTier;
     private @Nullable Failure failure;
     private @Nullable Fetched fetched;
 
@@ -97,13 +99,22 @@ final class PartitionFetch implements PartitionReader {
             position = Math.min(end, partition.intents().nextUnhidden(position));
         }
         if (!isAtEnd(end)) {
-            return true;
+            return !partition.isTiered(position) || isDownloaded();
         }
         if (position > shownEnd()) {
             task.found(1);
         }
         await();
         return false;
+    }
+
+    private boolean isDownloaded() {
+        usesTier = true;
+        return ahead.tier.await(partition, position, aheadBytes(), this);
+    }
+
+    private int aheadBytes() {
+        return Math.clamp(wanted.maxBytes(), LEAST_READ, mostBytes);
     }
 
     private void await() {
@@ -149,24 +160,27 @@ final class PartitionFetch implements PartitionReader {
      */
     void read(int maxBytes, boolean whole, ReadEnd then) {
         long end = offsets.end(committedOnly);
-        source =
-                ahead.read(
-                        partition,
-                        position,
-                        end,
-                        Math.max(maxBytes, LEAST_READ),
-                        result -> {
-                            int before = bytes;
-                            boolean usable =
-                                    isInTerm() && check(offsets.failureOf(result, position));
-                            boolean cut = false;
-                            if (result instanceof ReadResult.Batches(List<StoredBatch> found)) {
-                                cut = usable && take(found, end, maxBytes, whole);
-                                found.forEach(batch -> batch.payload().release());
-                            }
-                            task.found(bytes - before);
-                            then.ended(bytes - before, cut);
-                        });
+        Consumer<ReadResult> taker =
+                result -> {
+                    int before = bytes;
+                    // A local trim may have sent the read to the tier. The next seek waits for it.
+                    boolean usable =
+                            isInTerm()
+                                    && !(result instanceof ReadResult.TierWait)
+                                    && check(offsets.failureOf(result, position));
+                    boolean cut = false;
+                    if (result instanceof ReadResult.Batches(List<StoredBatch> found)) {
+                        cut = usable && take(found, end, maxBytes, whole);
+                        found.forEach(batch -> batch.payload().release());
+                    }
+                    task.found(bytes - before);
+                    then.ended(bytes - before, cut);
+                };
+        if (partition.isTiered(position)) {
+            taker.accept(ahead.tier.take(partition));
+        } else {
+            source = ahead.read(partition, position, end, Math.max(maxBytes, LEAST_READ), taker);
+        }
     }
 
     /** Returns true if the limit keeps further batches out. */
@@ -213,18 +227,20 @@ final class PartitionFetch implements PartitionReader {
         if (waits) {
             partition.watchers().stopWaiting(this);
         }
+        if (usesTier) {
+            ahead.tier.leave(partition, this);
+        }
         if (isInTerm()) {
             long end = offsets.end(committedOnly);
             boolean atEnd = isAtEnd(end);
+            // A reader that began anew each time might never get through many hidden offsets in the
+            // tier.
+            boolean passes =
+                    (atEnd || (usesTier && isEmpty()))
+                            && (position > shownEnd() || lacksLastRecord());
             if (!atEnd) {
-                ahead.expect(
-                        partition,
-                        position,
-                        end,
-                        Math.clamp(wanted.maxBytes(), LEAST_READ, mostBytes),
-                        source);
+                expectNext(end, passes);
             }
-            boolean passes = atEnd && (position > shownEnd() || lacksLastRecord());
             long passed = passes ? position - 1 : Fetched.NONE;
             fetched =
                     new Fetched(
@@ -232,7 +248,16 @@ final class PartitionFetch implements PartitionReader {
                             offsets.lastStable(),
                             offsets.highWatermark(),
                             passed,
-                            partition.log().terms().termAt(passed));
+                            offsets.termAt(passed));
+        }
+    }
+
+    private void expectNext(long end, boolean passes) {
+        long next = passes ? position : shownEnd();
+        if (!partition.isTiered(next)) {
+            ahead.expect(partition, position, end, aheadBytes(), source);
+        } else if (usesTier) {
+            ahead.tier.expect(partition, next, aheadBytes());
         }
     }
 

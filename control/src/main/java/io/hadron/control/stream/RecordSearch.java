@@ -4,6 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import io.hadron.control.stream.OffsetQuestion.Found;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a visible record by its timestamp. {@link TimeSearch} only gives the place to begin: it
  * knows nothing of dropped batches, and may stop early. Each read is a task of its own, so a long
- * search holds up no other work. Shard thread only.
+ * search holds up no other work. A slow tier fails it with an error that clients retry, since the
+ * later requests of their connection wait. Shard thread only.
  */
 final class RecordSearch {
     private static final int READ_BYTES = 256 << 10;
@@ -27,6 +29,7 @@ final class RecordSearch {
     private final KafkaOffsets offsets;
     private final StreamController partition;
     private final Reply<Found> reply;
+    private final Team team;
     private final long end;
     private final long term;
     private final long beganNanos;
@@ -34,10 +37,11 @@ final class RecordSearch {
     private long leastMs;
     private Found best = Found.NOTHING;
 
-    RecordSearch(KafkaOffsets offsets, boolean committedOnly, Reply<Found> reply) {
+    RecordSearch(KafkaOffsets offsets, boolean committedOnly, Team team, Reply<Found> reply) {
         this.offsets = offsets;
         this.partition = offsets.partition();
         this.reply = reply;
+        this.team = team;
         this.end = offsets.end(committedOnly);
         this.term = partition.log().term();
         this.beganNanos = partition.shard().nanoTime();
@@ -72,7 +76,12 @@ final class RecordSearch {
 
     private void searchFrom(long timeMs) {
         leastMs = timeMs;
-        partition.offsetForTime(timeMs, from -> scan(from, () -> reply.answer(best)));
+        skipOlder(0, () -> reply.answer(best));
+    }
+
+    private void skipOlder(long from, Runnable then) {
+        partition.offsetForTime(
+                leastMs, team, Reply.of(found -> scan(Math.max(from, found), then), reply::fail));
     }
 
     private void scan(long offset, Runnable then) {
@@ -85,13 +94,14 @@ final class RecordSearch {
         if (from >= end || isOver()) {
             then.run();
         } else {
-            boolean _ = partition.read(from, READ_BYTES, result -> read(from, result, then));
+            boolean _ = partition.read(from, READ_BYTES, team, result -> read(from, result, then));
         }
     }
 
     private void read(long from, ReadResult result, Runnable then) {
         List<StoredBatch> found =
                 result instanceof ReadResult.Batches all ? all.batches() : List.of();
+        long leastBefore = leastMs;
         Failure failure = stop();
         boolean overtaken = from < offsets.start();
         if (failure == null && !overtaken) {
@@ -104,7 +114,12 @@ final class RecordSearch {
             return;
         }
         long next = overtaken || found.isEmpty() ? from : found.getLast().lastOffset() + 1;
-        partition.shard().execute(() -> scan(next, then));
+        if (!firstOnly && leastMs > leastBefore && partition.isTiered(next)) {
+            // One early record with a late timestamp must not cost a download of all later packs.
+            skipOlder(next, then);
+        } else {
+            partition.shard().execute(() -> scan(next, then));
+        }
     }
 
     private void examine(StoredBatch batch, long from) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.share.Team;
 import io.hadron.control.stream.FetchAhead;
 import io.hadron.control.stream.Fetched;
 import io.hadron.control.stream.KafkaOffsets;
@@ -31,7 +32,13 @@ class SharedFetchTest extends OnePartition {
         final SharedFetch fetch;
 
         Fetching(PartitionBench bench, int minBytes, int maxBytes, int times) {
-            this(bench, minBytes, maxBytes, times, new FetchAhead(new ReadMemory(0)), 0);
+            this(
+                    bench,
+                    minBytes,
+                    maxBytes,
+                    times,
+                    new FetchAhead(new ReadMemory(0), () -> Team.UNLIMITED),
+                    0);
         }
 
         Fetching(
@@ -85,7 +92,7 @@ class SharedFetchTest extends OnePartition {
     @Test
     void aReaderOfTheDiskIsReadAheadAndMayJumpOrLeave() throws InterruptedException {
         ReadMemory memory = new ReadMemory(5_000);
-        FetchAhead ahead = new FetchAhead(memory);
+        FetchAhead ahead = new FetchAhead(memory, () -> Team.UNLIMITED);
         try (var bench = new PartitionBench(disk, groups, 1, StorageLimits.DEFAULT, 0)) {
             for (int i = 0; i < 30; i++) {
                 append(bench, i);
@@ -115,7 +122,13 @@ class SharedFetchTest extends OnePartition {
             bench.produce(1, 10, AckLevel.WRITE, 0);
             bench.produce(1, 10, AckLevel.WRITE, 1);
             Fetching early =
-                    new Fetching(bench, 1, 1 << 20, 1, new FetchAhead(new ReadMemory(0)), 2);
+                    new Fetching(
+                            bench,
+                            1,
+                            1 << 20,
+                            1,
+                            new FetchAhead(new ReadMemory(0), () -> Team.UNLIMITED),
+                            2);
             assertThat(bench.ask(bench.partition.log()::committedEnd)).isEqualTo(1);
 
             assertThat(early.await(bench)).hasSize(1);

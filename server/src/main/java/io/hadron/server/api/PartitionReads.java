@@ -33,7 +33,7 @@ public final class PartitionReads {
     public PartitionReads(ApiConnection connection) {
         this.connection = connection;
         this.node = connection.api.handlers;
-        this.ahead = new FetchAhead(node.aheadMemory);
+        this.ahead = new FetchAhead(node.aheadMemory, connection::team);
     }
 
     /**
@@ -89,7 +89,9 @@ public final class PartitionReads {
                     DataOperations.OFFSET.name(), Needs.partition(Right.VIEW, group));
             StreamController partition = node.read.lookup().consult(group);
             // Sarama repeats a refused question once, without a pause, and then fails.
-            partition.rest().afterWake(() -> question.ask(partition, term, reply));
+            partition
+                    .rest()
+                    .afterWake(() -> question.ask(partition, term, connection.team(), reply));
         } catch (RequestFailure e) {
             reply.fail(e.failure());
         }

@@ -84,10 +84,11 @@ record OffsetRequests(Lookups lookups) {
 
     private static @Nullable OffsetQuestion question(
             long timestamp, boolean committedOnly, short version) {
-        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP
-                || (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP
-                        && version >= LOCAL_SINCE)) {
+        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
             return new OffsetQuestion.Start();
+        }
+        if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP && version >= LOCAL_SINCE) {
+            return new OffsetQuestion.LocalStart();
         }
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
             return new OffsetQuestion.End(committedOnly);
@@ -95,10 +96,12 @@ record OffsetRequests(Lookups lookups) {
         if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_SINCE) {
             return new OffsetQuestion.Youngest(committedOnly);
         }
-        if ((timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP && version >= TIERED_SINCE)
-                || (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP
-                        && version >= PENDING_UPLOAD_SINCE)) {
-            return new OffsetQuestion.Tiered();
+        if (timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP && version >= TIERED_SINCE) {
+            return new OffsetQuestion.LastTiered();
+        }
+        if (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP
+                && version >= PENDING_UPLOAD_SINCE) {
+            return new OffsetQuestion.FirstPending();
         }
         return timestamp < 0 ? null : new OffsetQuestion.AtTime(timestamp, committedOnly);
     }

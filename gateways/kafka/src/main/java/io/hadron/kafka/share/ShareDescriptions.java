@@ -209,7 +209,7 @@ final class ShareDescriptions {
             GroupPartition known = figures.get(index);
             if (known != null) {
                 partition
-                        .setLag(known.getLag())
+                        .setLag(known.getLagIsBound() ? -1 : known.getLag())
                         .setStartOffset(
                                 known.getOldestOutstanding() < 0
                                         ? known.getHead()
