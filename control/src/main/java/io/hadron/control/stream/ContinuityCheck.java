@@ -5,10 +5,12 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.Fingerprint;
 import io.hadron.proto.batch.Fingerprint.Match;
+import io.hadron.proto.batch.Landmark;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +22,26 @@ import org.jspecify.annotations.Nullable;
  * @param reply gets the reason why the proof cannot be checked; empty = the log continues the copy
  */
 record ContinuityCheck(
-        StreamController partition, Continuity proof, long lastOrigin, Reply<String> reply) {
+        StreamController partition,
+        Continuity proof,
+        long lastOrigin,
+        Team team,
+        Reply<String> reply) {
+    private static final int READ_BYTES = 256 << 10;
+
     void start(TermCheck terms) {
         ReplicaLog log = partition.log();
         // The tables of a mirror follow its commits with a delay.
         if (proof.end() <= Math.min(log.committedEnd(), partition.transactions().appliedEnd())) {
             compare(
                     proof.start(),
-                    ofStart -> compare(proof.last(), ofLast -> judge(ofStart, ofLast)));
+                    ofStart ->
+                            compare(
+                                    proof.last(),
+                                    ofLast ->
+                                            searchTier(
+                                                    gapsFrom(),
+                                                    found -> judge(ofStart, ofLast, found))));
             return;
         }
         String shorter =
@@ -54,47 +68,93 @@ record ContinuityCheck(
     }
 
     private void compare(@Nullable Fingerprint print, Consumer<Match> then) {
-        if (print == null) {
+        // Origins are proof enough, so a copy that is up to date needs no tier.
+        if (print == null || (hasOrigins() && partition.isTiered(print.offset()))) {
             then.accept(Match.UNKNOWN);
             return;
         }
-        boolean _ =
-                partition.read(
-                        print.offset(),
-                        1,
-                        result -> {
-                            switch (result) {
-                                case ReadResult.Batches(List<StoredBatch> found)
-                                        when !found.isEmpty() -> {
-                                    Match match =
-                                            print.compare(BatchRecords.view(found.getFirst()));
-                                    found.forEach(batch -> batch.payload().release());
-                                    then.accept(match);
-                                }
-                                case ReadResult.Deleted _, ReadResult.Damaged _ ->
-                                        then.accept(Match.UNKNOWN);
-                                case ReadResult.Batches _,
-                                        ReadResult.Overloaded _,
-                                        ReadResult.TierWait _ ->
-                                        fail(
-                                                ErrorCode.OVERLOADED,
-                                                " cannot read offset " + print.offset() + " now");
-                            }
-                        });
+        read(
+                print.offset(),
+                1,
+                found ->
+                        then.accept(
+                                found.isEmpty()
+                                        ? Match.UNKNOWN
+                                        : print.compare(BatchRecords.view(found.getFirst()))));
     }
 
-    private void judge(Match ofStart, Match ofLast) {
+    /** From this offset on, the copy has neither records nor term starts. */
+    private long gapsFrom() {
+        return proof.last() == null ? proof.sameTermFrom() : proof.last().end();
+    }
+
+    /** Tells whether a term starts in the tier between an offset and the copy's end. */
+    private void searchTier(long offset, Consumer<Boolean> then) {
+        long from = Math.max(offset, partition.firstBatchOffset());
+        if (from >= proof.end() || !partition.isTiered(from) || hasOrigins()) {
+            then.accept(false);
+            return;
+        }
+        read(
+                from,
+                READ_BYTES,
+                found -> {
+                    if (found.stream().anyMatch(this::startsTerm)) {
+                        then.accept(true);
+                    } else {
+                        searchTier(
+                                found.isEmpty() ? from + 1 : found.getLast().lastOffset() + 1,
+                                then);
+                    }
+                });
+    }
+
+    private boolean startsTerm(StoredBatch batch) {
+        Landmark landmark = Landmark.of(BatchRecords.view(batch));
+        return landmark != null && !landmark.isLoss() && batch.baseOffset() < proof.end();
+    }
+
+    /** Lends the batches at an offset; none if they are gone for good. A pack may come back. */
+    private void read(long offset, int maxBytes, Consumer<List<StoredBatch>> then) {
+        Consumer<ReadResult> taker =
+                result -> {
+                    switch (result) {
+                        case ReadResult.Batches(List<StoredBatch> found) when !found.isEmpty() -> {
+                            then.accept(found);
+                            found.forEach(batch -> batch.payload().release());
+                        }
+                        case ReadResult.Damaged(long at, String what)
+                                when partition.isTiered(offset) ->
+                                reply.fail(Failures.tierDamaged(partition.place(), at, what));
+                        case ReadResult.Deleted _, ReadResult.Damaged _ -> then.accept(List.of());
+                        case ReadResult.TierWait(String what) ->
+                                reply.fail(Failures.tierWait(partition.place(), what));
+                        case ReadResult.Batches _, ReadResult.Overloaded _ ->
+                                fail(
+                                        ErrorCode.OVERLOADED,
+                                        " cannot read offset " + offset + " now");
+                    }
+                };
+        boolean _ = partition.read(offset, maxBytes, team, taker);
+    }
+
+    private void judge(Match ofStart, Match ofLast, boolean otherTermInTier) {
         if (!partition.isServing()) {
             reply.fail(partition.notServing());
             return;
         }
         VisibleRecords log = partition.visible();
-        long from = Math.max(proof.sameTermFrom(), partition.log().lowMark());
+        long from = Math.max(proof.sameTermFrom(), partition.localFirst());
         boolean otherTerm =
-                from < proof.end() && log.startsFrom(from) > log.startsFrom(proof.end());
+                otherTermInTier
+                        || (from < proof.end()
+                                && log.startsFrom(from) > log.startsFrom(proof.end()));
+        long searchedFrom = proof.last() == null ? partition.firstBatchOffset() : from;
         // A trim during the reads may have removed the start of another term.
         Match sureStart =
-                ofStart == Match.SAME && from > proof.sameTermFrom() ? Match.UNKNOWN : ofStart;
+                ofStart == Match.SAME && searchedFrom > proof.sameTermFrom()
+                        ? Match.UNKNOWN
+                        : ofStart;
         switch (withOrigins(proof.judge(sureStart, ofLast, otherTerm))) {
             case SAME -> reply.answer("");
             case UNKNOWN ->
@@ -114,16 +174,19 @@ record ContinuityCheck(
      * loss.
      */
     private Match withOrigins(Match ofBatches) {
-        long own = partition.log().origins().at(proof.end() - 1);
-        if (own == 0 || lastOrigin == 0) {
+        if (!hasOrigins()) {
             return ofBatches;
         }
-        if (own != lastOrigin) {
+        if (partition.originAt(proof.end() - 1) != lastOrigin) {
             return Match.DIFFERENT;
         }
-        return ofBatches == Match.UNKNOWN && proof.end() >= partition.log().lowMark()
+        return ofBatches == Match.UNKNOWN && proof.end() >= partition.firstBatchOffset()
                 ? Match.SAME
                 : ofBatches;
+    }
+
+    private boolean hasOrigins() {
+        return lastOrigin != 0 && partition.originAt(proof.end() - 1) != 0;
     }
 
     private void fail(ErrorCode code, String what) {

@@ -6,6 +6,7 @@ import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
@@ -38,6 +39,7 @@ public final class CopyChannel implements PartitionReader {
     private final int stepBytes;
     private final Runnable wake;
     private final Runnable granted;
+    private final Team team;
     private long term;
 
     /** The part of the window that a read takes; more than a step before a large batch. */
@@ -45,6 +47,12 @@ public final class CopyChannel implements PartitionReader {
 
     private int readBytes;
     private long unreturned;
+
+    /** Whether the channel has a step of {@link CopyWindow#downloads}. */
+    private boolean downloading;
+
+    /** Why the last read has brought nothing from the tier; empty = no such read. */
+    private String tierWait = "";
 
     /** Whether exactly one callback is due that will resume the channel. */
     private boolean waiting = true;
@@ -68,6 +76,7 @@ public final class CopyChannel implements PartitionReader {
         this.feed = feed;
         this.window = window;
         this.terms = terms;
+        this.team = Team.of(feed.caller().identity());
         this.proof = Continuity.decode(request.getProof().toByteArray());
         this.lastOrigin =
                 request.getLastOrigin() == 0 ? proof.lastOrigin() : request.getLastOrigin();
@@ -86,7 +95,12 @@ public final class CopyChannel implements PartitionReader {
     public void start() {
         term = partition.log().term();
         if (isInTerm()) {
-            new ContinuityCheck(partition, proof, lastOrigin, Reply.of(this::checked, this::failed))
+            new ContinuityCheck(
+                            partition,
+                            proof,
+                            lastOrigin,
+                            team,
+                            Reply.of(this::checked, this::failed))
                     .start(terms);
         }
     }
@@ -121,6 +135,7 @@ public final class CopyChannel implements PartitionReader {
         closed = true;
         partition.watchers().stopWaiting(this);
         window.withdraw(granted);
+        endDownload();
         grant(unreturned);
     }
 
@@ -155,7 +170,7 @@ public final class CopyChannel implements PartitionReader {
         if (mayPush()) {
             // A slow line may hold the whole window. Quiet partitions must not look silent then.
             if (feed.pendingBytes() <= windowBytes + MAX_PENDING_BYTES) {
-                feed.push(cursor.pass(cursor.nothing()), List.of());
+                feed.push(cursor.pass(cursor.nothing(), tierWait), List.of());
             }
             long nowMs = TimeUnit.NANOSECONDS.toMillis(partition.shard().nanoTime());
             partition.shard().schedule(BEAT_MS - Math.floorMod(nowMs, BEAT_MS), this::beat);
@@ -184,17 +199,51 @@ public final class CopyChannel implements PartitionReader {
                 push(cursor.overLoss());
             } else {
                 readBytes = (int) Math.min(stepBytes, feed.quotaBytes(wake));
-                if (readBytes > 0 && window.take(claim, windowBytes, granted)) {
-                    read();
+                if (readBytes > 0) {
+                    beginRead();
                 }
             }
         }
         pumping = false;
     }
 
+    private void beginRead() {
+        if (!cursor.isInTier()) {
+            claimWindow();
+        } else if (window.downloads()
+                .take(
+                        stepBytes,
+                        windowBytes / 2,
+                        () -> partition.shard().execute(this::download))) {
+            download();
+        }
+    }
+
+    private void download() {
+        downloading = true;
+        if (closed) {
+            endDownload();
+        } else {
+            claimWindow();
+        }
+    }
+
+    private void endDownload() {
+        if (downloading) {
+            downloading = false;
+            window.downloads().giveBack(stepBytes);
+        }
+    }
+
+    private void claimWindow() {
+        if (window.take(claim, windowBytes, granted)) {
+            read();
+        }
+    }
+
     private void read() {
         if (isInTerm()) {
-            cursor.read(readBytes, this::found);
+            cursor.read(readBytes, team, this::found);
         } else {
             window.giveBack(claim);
         }
@@ -211,13 +260,13 @@ public final class CopyChannel implements PartitionReader {
                 }
                 batches.forEach(batch -> batch.payload().release());
             }
-            case ReadResult.Batches _,
-                    ReadResult.Overloaded _,
-                    ReadResult.TierWait _,
-                    ReadResult.Deleted _ -> {
+            case ReadResult.Batches _, ReadResult.Overloaded _, ReadResult.Deleted _ -> {
                 waiting = true;
                 partition.shard().schedule(RETRY_MS, this::dataArrived);
             }
+            case ReadResult.TierWait(String what) -> tierWait = what;
+            case ReadResult.Damaged(long offset, String what) when cursor.isInTier() ->
+                    failed(Failures.tierDamaged(partition.place(), offset, what));
             case ReadResult.Damaged(long offset, String what) ->
                     failed(
                             Failures.of(
@@ -225,6 +274,7 @@ public final class CopyChannel implements PartitionReader {
                                     partition.place() + " at offset " + offset + ": " + what));
         }
         window.giveBack(claimed);
+        endDownload();
         pump();
     }
 
@@ -247,6 +297,7 @@ public final class CopyChannel implements PartitionReader {
         if (!SystemStreams.contains(partition.place().name())) {
             partition.traffic().delivered(partition.place().stream(), step.records(), bytes);
         }
-        feed.push(cursor.pass(step), step.batches());
+        tierWait = "";
+        feed.push(cursor.pass(step, tierWait), step.batches());
     }
 }

@@ -6,6 +6,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Team;
 import io.hadron.core.compaction.Marks;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.IntentTable;
@@ -101,9 +102,13 @@ final class CopyCursor {
         return next < Math.max(lostEnd(), partition.visible().first());
     }
 
-    void read(int maxBytes, Consumer<ReadResult> then) {
+    boolean isInTier() {
+        return partition.isTiered(next);
+    }
+
+    void read(int maxBytes, Team team, Consumer<ReadResult> then) {
         noteBeginning();
-        boolean _ = partition.read(next, readableEnd(), maxBytes, then);
+        boolean _ = partition.read(next, readableEnd(), maxBytes, team, then);
     }
 
     private void noteBeginning() {
@@ -194,7 +199,7 @@ final class CopyCursor {
     }
 
     /** Moves behind a step, and returns the header of its push. */
-    CopyPush pass(Step step) {
+    CopyPush pass(Step step, String tierWait) {
         long from = next;
         next = step.next;
         return CopyPush.newBuilder()
@@ -202,6 +207,7 @@ final class CopyCursor {
                 .setNext(next)
                 .setLowMark(partition.visible().first())
                 .setStart(start)
+                .setTierWait(tierWait)
                 .setDecidedEnd(partition.visible().readableEnd(next))
                 .setCommittedEnd(partition.log().committedEnd())
                 .setCommonMark(commonMark())

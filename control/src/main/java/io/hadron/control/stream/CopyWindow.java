@@ -2,6 +2,7 @@ package io.hadron.control.stream;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes that the copy channels of one connection have in flight. The channels take turns, so a
@@ -12,6 +13,15 @@ public final class CopyWindow {
 
     private final Deque<Claim> waiting = new ArrayDeque<>(0);
     private long used;
+    private @Nullable CopyWindow downloads;
+
+    /** Bounds the claims that wait for the tier, so that local partitions always find room. */
+    synchronized CopyWindow downloads() {
+        if (downloads == null) {
+            downloads = new CopyWindow();
+        }
+        return downloads;
+    }
 
     /**
      * Takes bytes if they fit under the limit. Otherwise returns false, takes them later, and then

@@ -42,6 +42,7 @@ public sealed interface CopyInput {
      *
      * @param sourceFirst the first offset that the source still has
      * @param neverWritten whether an end of 0 is that of an empty dense stream
+     * @param tierWait why the source waits for its tier; empty = it does not
      */
     record Pushed(
             long attempt,
@@ -49,8 +50,19 @@ public sealed interface CopyInput {
             long next,
             long sourceEnd,
             long sourceFirst,
-            boolean neverWritten)
+            boolean neverWritten,
+            String tierWait)
             implements OfAttempt {
+        /** A push of a source that does not wait for its tier. */
+        public Pushed(
+                long attempt,
+                long offset,
+                long next,
+                long sourceEnd,
+                long sourceFirst,
+                boolean neverWritten) {
+            this(attempt, offset, next, sourceEnd, sourceFirst, neverWritten, "");
+        }
 
         /** A push of a spaced source. */
         public Pushed(long attempt, long offset, long next, long sourceEnd, long sourceFirst) {

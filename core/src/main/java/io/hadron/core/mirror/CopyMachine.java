@@ -168,7 +168,7 @@ public final class CopyMachine {
             unproven = "";
         }
         newSource = false;
-        show(CopyState.COPYING, push.sourceEnd() == 0 && !push.neverWritten() ? EMPTY_SOURCE : "");
+        show(CopyState.COPYING, problemOf(push));
         next = push.next();
         sourceEnd = push.sourceEnd();
         heardMs = nowMs;
@@ -185,6 +185,13 @@ public final class CopyMachine {
             effects.add(new CopyEffect.Import(attempt));
         }
         return effects;
+    }
+
+    private static String problemOf(CopyInput.Pushed push) {
+        if (!push.tierWait().isEmpty()) {
+            return "the source waits for its tier: " + push.tierWait();
+        }
+        return push.sourceEnd() == 0 && !push.neverWritten() ? EMPTY_SOURCE : "";
     }
 
     private List<CopyEffect> sourceFailed(CopyState why, String text, long nowMs) {

@@ -61,10 +61,10 @@ final class NodeLinks implements AutoCloseable {
 
     private void reconcile() {
         MetadataView view = host.metadata();
-        if (closed || view.version() == version) {
+        if (closed || view.layoutVersion() == version) {
             return;
         }
-        version = view.version();
+        version = view.layoutVersion();
         reconcileCopies(view);
         Map<String, List<PartitionCopy>> byLink =
                 copies.values().stream()

@@ -85,7 +85,8 @@ final class SourceChannel implements CopyListener, SourceLook.Feed {
                         part.next(),
                         source.committedEnd(),
                         source.lowMark(),
-                        source.neverWritten());
+                        source.neverWritten(),
+                        SourceErrors.cut(source.tierWait()));
         int large = admittedBytes;
         admittedBytes = 0;
         Runnable window = part.done();

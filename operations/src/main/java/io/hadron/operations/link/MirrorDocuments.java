@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
  */
 final class MirrorDocuments {
     private final Mirroring.Order order;
+    private final boolean hasTier;
     private final Map<ObjectRef, String> source = new LinkedHashMap<>();
     private final Map<ObjectRef, String> local = new HashMap<>();
     private final Map<ObjectRef, List<ObjectRef>> groupsOf = new HashMap<>();
@@ -45,7 +46,12 @@ final class MirrorDocuments {
     private final Map<ObjectRef, DocumentView> documents = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
-    MirrorDocuments(Mirroring.Order order, List<ObjectInfo> atSource, List<ObjectInfo> here) {
+    MirrorDocuments(
+            Mirroring.Order order,
+            List<ObjectInfo> atSource,
+            List<ObjectInfo> here,
+            boolean hasTier) {
+        this.hasTier = hasTier;
         this.order = order;
         here.forEach(object -> local.put(object.ref(), object.yaml()));
         for (ObjectInfo object : atSource) {
@@ -171,6 +177,12 @@ final class MirrorDocuments {
                         .without(StreamFields.MAX_RECORD_SIZE);
         if (!local.containsKey(stream)) {
             spec = spec.without(StreamFields.REPLICAS).without(StreamFields.MIRROR);
+            if (!hasTier && spec.has(StreamFields.LOCAL)) {
+                spec = spec.without(StreamFields.LOCAL);
+                notes.add(
+                        stream
+                                + " is tiered at the source. This cluster has no tier, so the mirror keeps all records on its disks.");
+            }
         }
         ShorterLimits.of(read(source, stream).spec(), spec)
                 .forEach(text -> notes.add(stream + ": " + text + "."));

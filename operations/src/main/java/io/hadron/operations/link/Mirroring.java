@@ -2,6 +2,7 @@ package io.hadron.operations.link;
 
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
@@ -18,6 +19,7 @@ import io.hadron.operations.Report;
 import io.hadron.operations.schema.ChangeOperations;
 import io.hadron.operations.schema.ChangeReport;
 import io.hadron.operations.schema.ObjectOperations;
+import io.hadron.operations.tier.TierSetup;
 import io.hadron.proto.FailureCause;
 import java.util.List;
 import java.util.function.Consumer;
@@ -89,7 +91,8 @@ public final class Mirroring {
 
     private static MirrorDraft ofHadron(Call call, Order order, List<StreamPattern> patterns) {
         call.say("Asking " + order.link() + " for its streams.");
-        boolean survives = call.admin().status().featureLevel() >= FeatureLevel.SURVIVAL;
+        ClusterStatus cluster = call.admin().status();
+        boolean survives = cluster.featureLevel() >= FeatureLevel.SURVIVAL;
         if ((order.pipelines() || order.connectors()) && !survives) {
             throw OperationFailure.failed(
                     "following pipelines and connectors need feature level "
@@ -103,7 +106,8 @@ public final class Mirroring {
                                 .links()
                                 .source(order.link(), List.of())
                                 .objects(),
-                        call.admin().get("Namespace," + ChosenMirrors.KINDS, "", ""));
+                        call.admin().get("Namespace," + ChosenMirrors.KINDS, "", ""),
+                        TierSetup.isComplete(cluster));
         patterns.forEach(documents::add);
         // An older copier reports a group that the source lacks.
         if (survives) {

@@ -28,7 +28,8 @@ class MirrorDocumentsTest {
                         new Mirroring.Order(
                                 "eu", List.of(), "shop", true, true, false, false, false),
                         source,
-                        List.of(local));
+                        List.of(local),
+                        false);
         documents.add(StreamPattern.parse(pattern, "shop"));
         return documents.yaml();
     }

@@ -237,7 +237,8 @@ public final class CopyReader implements AutoCloseable {
                             header.getPurgeMark(),
                             header.getTerm(),
                             header.getStart(),
-                            header.getNeverWritten());
+                            header.getNeverWritten(),
+                            header.getTierWait());
             listener.pushed(
                     new CopiedPart(header.getOffset(), next, ends, batches, lineage, proof, done));
         }

@@ -8,6 +8,7 @@ package io.hadron.client.internal.copy;
  * @param start of a dense stream: its first offset, if the copy began in this channel; otherwise 0
  * @param neverWritten whether an end of 0 is that of an empty stream, and not of a mirror that has
  *     copied nothing
+ * @param tierWait why the next batches have not arrived from the tier; empty = no such wait
  */
 public record SourceEnds(
         long lowMark,
@@ -17,4 +18,5 @@ public record SourceEnds(
         long purgeMark,
         long term,
         long start,
-        boolean neverWritten) {}
+        boolean neverWritten,
+        String tierWait) {}
