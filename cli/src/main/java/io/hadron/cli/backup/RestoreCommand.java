@@ -59,6 +59,11 @@ final class RestoreCommand extends CliCommand {
     private boolean keepAll;
 
     @Option(
+            names = "--no-tier",
+            description = "Drop retention.local, so that all records stay on the disks.")
+    private boolean noTier;
+
+    @Option(
             names = "--ignore-space",
             description = "Begin although the disks or heaps seem too small.")
     private boolean ignoreSpace;
@@ -91,7 +96,8 @@ final class RestoreCommand extends CliCommand {
                         replicas,
                         keepAll,
                         ignoreSpace,
-                        (withAccess || withoutAccess) ? withAccess : null);
+                        (withAccess || withoutAccess) ? withAccess : null,
+                        noTier);
         try (BackupStore store = destination.open(session)) {
             if (giveUp) {
                 session.output()

@@ -14,6 +14,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.SavedPoint;
 import io.hadron.operations.backup.inspect.NameList;
+import io.hadron.operations.tier.TierSetup;
 import io.hadron.proto.ErrorCode;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +63,16 @@ final class Admission {
             warn.accept(
                     "the restored records get new idempotency keys, since this cluster is below feature level "
                             + FeatureLevel.SURVIVAL);
+        }
+    }
+
+    static void checkTier(Call call, List<Draft> drafts) {
+        List<String> tiered = drafts.stream().filter(Draft::isTiered).map(Draft::name).toList();
+        if (!tiered.isEmpty() && !TierSetup.isComplete(call.admin().status())) {
+            throw OperationFailure.failed(
+                    "this cluster has no tier, and the point has streams with retention.local: "
+                            + NameList.of(tiered),
+                    "set tier.url on every node, or add --no-tier to keep all records on the disks");
         }
     }
 

@@ -125,6 +125,10 @@ record Draft(
         return !STATELESS.contains(ref.kind());
     }
 
+    boolean isTiered() {
+        return is("Stream") && spec().has(StreamFields.LOCAL);
+    }
+
     boolean isSource() {
         return is("Connector") && spec().has(WorkFields.SOURCE);
     }

@@ -48,6 +48,7 @@ final class RecordImport {
 
     private static final class Partition {
         final String name;
+        final String stream;
         final Importer importer;
         final SavedPartition saved;
         final Dedupe.@Nullable IdKind ids;
@@ -62,6 +63,7 @@ final class RecordImport {
             this.ids = mirror.ids();
             this.proof = mirror.dense() ? saved.continuity() : null;
             this.name = name;
+            this.stream = mirror.name();
             this.importer = importer;
             this.saved = saved;
         }
@@ -70,9 +72,11 @@ final class RecordImport {
     private final Map<PartitionKey, Partition> partitions = new LinkedHashMap<>();
     private final Deque<Sent> window = new ArrayDeque<>();
     private final LongConsumer done;
+    private final UploadPace pace;
     private long windowBytes;
 
-    RecordImport(HadronClient client, List<Mirror> mirrors, LongConsumer done) {
+    RecordImport(HadronClient client, List<Mirror> mirrors, UploadPace pace, LongConsumer done) {
+        this.pace = pace;
         this.done = done;
         var copies = ClientTools.of(client.admin()).copies();
         for (Mirror mirror : mirrors) {
@@ -130,6 +134,7 @@ final class RecordImport {
                         "delete the stream, and restore it again");
             }
         }
+        pace.finish();
     }
 
     private void add(PartitionKey key, ByteBuffer all, BatchReader records) {
@@ -198,6 +203,7 @@ final class RecordImport {
                         partition.importer.append(List.of(batches), lineage),
                         batches.limit(),
                         end -> partition.storedEnd = end));
+        pace.sent(partition.stream, batches.limit(), this::drain);
     }
 
     private void await(Sent request) {

@@ -84,6 +84,7 @@ public final class Restore {
         ClusterObjects cluster = survey();
         Scope scope = new Scope(point, options, cluster);
         List<Draft> drafts = scope.drafts();
+        Admission.checkTier(call, drafts);
         var _ = Admission.missing(call, scope, cluster, tag);
         Set<String> kafkaGroups = kafkaGroups(drafts, cluster);
         Admission.checkIdle(call, kafkaGroups);
@@ -214,6 +215,7 @@ public final class Restore {
             new RecordImport(
                             call.client(),
                             mirrors,
+                            new UploadPace(call, staged),
                             status.step("Restoring records", records.bytes()))
                     .run(records);
             status.step("Restoring progress");
@@ -280,8 +282,12 @@ public final class Restore {
     }
 
     private Capacity.Load load(Draft draft, Expiry sizes) {
+        long onDisk = UploadPace.localSize(draft);
         return new Capacity.Load(
-                savedStreams(List.of(draft)).stream().flatMapToLong(sizes::sizes).sum(),
+                savedStreams(List.of(draft)).stream()
+                        .flatMapToLong(sizes::sizes)
+                        .map(bytes -> Math.min(bytes, onDisk))
+                        .sum(),
                 replicas(draft));
     }
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepAll whether to drop {@code retention.time} and {@code retention.size}
  * @param ignoreSpace whether to begin although the disks seem too small
  * @param access whether to revive users and tokens; null = in a restore of all streams
+ * @param noTier whether to drop {@code retention.local}
  */
 public record RestoreOptions(
         @Nullable Instant at,
@@ -28,14 +29,15 @@ public record RestoreOptions(
         @Nullable Integer replicas,
         boolean keepAll,
         boolean ignoreSpace,
-        @Nullable Boolean access) {
+        @Nullable Boolean access,
+        boolean noTier) {
     public RestoreOptions(
             @Nullable Instant at,
             List<String> streams,
             @Nullable String as,
             @Nullable Integer replicas,
             boolean keepAll) {
-        this(at, streams, as, replicas, keepAll, false, null);
+        this(at, streams, as, replicas, keepAll, false, null, false);
     }
 
     public RestoreOptions {
@@ -58,7 +60,7 @@ public record RestoreOptions(
 
     /** Names a restore by all that decides on its records. The point's time is for people. */
     String tag(Manifest point) {
-        String identity = point.sha256() + streams + as + keepAll;
+        String identity = point.sha256() + streams + as + keepAll + (noTier ? " no tier" : "");
         return point.time()
                 + " "
                 + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));

@@ -162,6 +162,9 @@ final class Scope {
         if (options.keepAll()) {
             spec = spec.without(StreamFields.RETENTION_TIME).without(StreamFields.RETENTION_SIZE);
         }
+        if (options.noTier()) {
+            spec = spec.without(StreamFields.LOCAL);
+        }
         chosen.put(target, draft.withSpec(spec));
         ObjectRef namespace = new ObjectRef("Namespace", "", target.namespace());
         if (cluster.find(namespace) == null) {

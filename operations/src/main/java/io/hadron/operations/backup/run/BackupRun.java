@@ -1,6 +1,8 @@
 package io.hadron.operations.backup.run;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.TierCalls;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.DocumentViews;
@@ -16,10 +18,13 @@ import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.operations.backup.format.SavedPoint;
 import io.hadron.operations.backup.format.SavedStream;
 import io.hadron.operations.backup.format.StoreCalls;
+import io.hadron.operations.backup.inspect.NameList;
 import io.hadron.operations.backup.inspect.StatusLines;
 import io.hadron.operations.backup.store.BackupStore;
+import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -167,6 +172,9 @@ public final class BackupRun implements AutoCloseable {
                         || !hasFormat(newest, source.format())
                         || !earlier.isOpenAt(clock.instant(), plan.fullEvery())
                         || !isIntact(earlier);
+        if (full || !hasWorked) {
+            warnOfTier();
+        }
         SavedPoint parent = full ? null : newest;
         try (PointWriter writer = new PointWriter(locked, source.id(), number, parent)) {
             try (PointStates states = new PointStates(call, writer, status)) {
@@ -197,6 +205,36 @@ public final class BackupRun implements AutoCloseable {
                 stopIfInterrupted(); // an interrupted thread could not remove its files
                 throw e;
             }
+        }
+    }
+
+    private void warnOfTier() {
+        List<TierCalls.Partition> tiered;
+        try {
+            tiered =
+                    ClientTools.of(call.admin()).tier().status("", "").stream()
+                            .filter(row ->
+                                    plan.streams().isEmpty()
+                                            || plan.streams().contains(row.stream()))
+                            .toList();
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.UNKNOWN_METHOD) {
+                call.say("warning: the size of the tier is unknown: " + e.fault().message());
+            }
+            return;
+        }
+        if (!tiered.isEmpty()) {
+            call.say(
+                    "warning: each full point downloads everything that the tier has of "
+                            + NameList.of(
+                                    tiered.stream()
+                                            .map(TierCalls.Partition::stream)
+                                            .distinct()
+                                            .toList())
+                            + ", now "
+                            + Figures.size(
+                                    tiered.stream().mapToLong(TierCalls.Partition::tierBytes).sum())
+                            + ". Raise --full-every to download it less often.");
         }
     }
 

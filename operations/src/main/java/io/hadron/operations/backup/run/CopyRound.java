@@ -56,6 +56,12 @@ final class CopyRound {
 
     private boolean deleted;
 
+    /** Names a partition that has waited for the tier since the last progress. */
+    private volatile String tierWait = "";
+
+    /** Event loop only. */
+    private boolean toldOfTier;
+
     CopyRound(
             Call call,
             Copies source,
@@ -102,7 +108,9 @@ final class CopyRound {
                 }
                 Runnable next = news.poll(call.timeout().toMillis(), TimeUnit.MILLISECONDS);
                 if (next == null) {
-                    throw readers.keySet().iterator().next().stalled();
+                    throw tierWait.isEmpty()
+                            ? readers.keySet().iterator().next().stalled()
+                            : CutAttempt.spoiled(tierWait);
                 }
                 next.run();
             }
@@ -165,7 +173,15 @@ final class CopyRound {
         @Override
         public void pushed(CopiedPart part) {
             if (part.batches().hasRemaining()) {
+                tierWait = "";
                 later(() -> write(part));
+            } else if (!part.source().tierWait().isEmpty()) {
+                tierWait = copy + " waits for the tier: " + part.source().tierWait();
+                if (!toldOfTier) {
+                    toldOfTier = true;
+                    String notice = tierWait + ".";
+                    later(() -> call.say(notice));
+                }
             }
         }
 

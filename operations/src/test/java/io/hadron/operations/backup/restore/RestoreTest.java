@@ -255,7 +255,8 @@ class RestoreTest {
         Mirror mirror =
                 new Mirror(
                         ORDERS, admin.get("Stream", "shop", "orders").getFirst().id(), half, null);
-        new RecordImport(CLIENT, List.of(mirror), _ -> {}).run(check(List.of(half), (_, _) -> {}));
+        new RecordImport(CLIENT, List.of(mirror), new UploadPace(call, List.of()), _ -> {})
+                .run(check(List.of(half), (_, _) -> {}));
         assertThat(records(ORDERS)).isEqualTo(RECORDS.subList(0, 2));
 
         Restore.run(call, store, ALL);
