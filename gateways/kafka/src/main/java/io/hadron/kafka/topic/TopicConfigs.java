@@ -95,7 +95,7 @@ record TopicConfigs(StreamSpec spec, Labels labels, TopicMapping mapping) {
 
     /** Applies a request. Where key compaction cannot end, it stays unless the request names it. */
     TopicConfigs changed(ConfigChange change) {
-        SortedMap<String, String> before = stored(labels).explicit(spec, mapping);
+        Map<String, String> before = stored(labels).explicit(spec, mapping);
         Map<String, String> next = change.applyTo(before, inherited(), KEYS);
         if (change.replaces()
                 && spec.retention().isTiered()
