@@ -113,7 +113,7 @@ final class Catalogs {
                         downloads.wantCatalog(lane, download(lane.folder(), file, 0, true)));
     }
 
-    CompletableFuture<Catalog> whole(Lane lane, PackRef pack) {
+    private CompletableFuture<Catalog> whole(Lane lane, PackRef pack) {
         return get(lane, pack.file(), pack.base(), true)
                 .thenApply(stored -> checked(lane, pack, stored));
     }
@@ -152,7 +152,7 @@ final class Catalogs {
     }
 
     /** As {@link #before}, but a list that begins too late is damage. */
-    CompletableFuture<PackList> allBefore(Lane lane, PackRef pack, long from) {
+    private CompletableFuture<PackList> allBefore(Lane lane, PackRef pack, long from) {
         return before(lane, pack, from)
                 .thenApply(list -> {
                     long base =

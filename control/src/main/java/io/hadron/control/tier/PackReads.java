@@ -121,11 +121,6 @@ public final class PackReads implements AutoCloseable {
                 then);
     }
 
-    /** Finds the largest timestamp of a batch with records, or else {@link Extent#NO_TIME}. */
-    public void largestTime(TieredLog log, Team team, Consumer<TierAnswer<Long>> then) {
-        ask(log, team, List.of("largest"), PackSearch::largestTime, then);
-    }
-
     /** Counts the records from an offset to the log's end. */
     public void recordsFrom(
             TieredLog log, Team team, long offset, Consumer<TierAnswer<Long>> then) {

@@ -85,37 +85,6 @@ record PackSearch(
                 });
     }
 
-    CompletableFuture<Long> largestTime() {
-        return cutAt(log.first())
-                .thenCompose(cut -> {
-                    Extent rest = cut.rest();
-                    return rest == null
-                            ? completedFuture(Extent.NO_TIME)
-                            : largestTime(log.newest(), rest.end(), rest.recordTimeMs());
-                });
-    }
-
-    private CompletableFuture<Long> largestTime(PackRef last, long from, long knownMs) {
-        if (from >= last.end()) {
-            return completedFuture(knownMs);
-        }
-        return catalogs.allBefore(lane, last, from)
-                .thenCompose(list -> {
-                    long timeMs =
-                            list.plus(last)
-                                    .from(from)
-                                    .map(PackList.Page::extent)
-                                    .filter(extent -> extent.base() >= from)
-                                    .mapToLong(Extent::recordTimeMs)
-                                    .reduce(knownMs, Math::max);
-                    return list.from(from)
-                            .findFirst()
-                            .filter(page -> page.extent().base() < from)
-                            .map(page -> largestTime(page.last(), from, timeMs))
-                            .orElseGet(() -> completedFuture(timeMs));
-                });
-    }
-
     /** Returns the running total of records at an offset, if that needs no request. Thread-safe. */
     OptionalLong knownRecordsBefore(long offset) {
         PackRef newest = log.newest();

@@ -133,8 +133,7 @@ class PackSearchTest {
                                 .filter(at -> times.get(at) >= timeMs)
                                 .findFirst()
                                 .orElse(log.end()));
-        assertThat(rig.<Long>found(then -> rig.reads.largestTime(log, TEAM, then)))
-                .isEqualTo(times.values().stream().reduce(Extent.NO_TIME, Math::max));
+
         Optional<Extent> piece = rig.found(then -> rig.reads.nextDelayed(log, TEAM, offset, then));
         assertThat(
                         delayed.subSet(
