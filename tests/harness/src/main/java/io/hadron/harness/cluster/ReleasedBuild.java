@@ -36,9 +36,13 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     public static final ReleasedBuild LEVEL_15 =
             new ReleasedBuild("585d5ef48", 15, "this build knows levels up to 15");
 
-    /** The last version with the feature level before today's. */
-    public static final ReleasedBuild PREVIOUS =
+    /** The last version without dense offsets. */
+    public static final ReleasedBuild LEVEL_16 =
             new ReleasedBuild("96f242e81", 16, "this build knows levels up to 16");
+
+    /** The last version with the feature level before today's: 1.0.0. */
+    public static final ReleasedBuild PREVIOUS =
+            new ReleasedBuild("b5e0684f4", 17, "this build knows levels up to 17");
 
     /** The latest released version. Its workflows have neither unknown outcomes nor origins. */
     public static final ReleasedBuild LATEST =

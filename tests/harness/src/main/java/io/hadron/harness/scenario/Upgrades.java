@@ -94,6 +94,13 @@ final class Upgrades {
                         "rolling upgrade from feature level 16, downgrade, and upgrade again",
                         "P1 C1 C2 C7",
                         1,
+                        trial -> play(trial, ReleasedBuild.LEVEL_16, 3),
+                        Need.HISTORY),
+                Scenario.of(
+                        "F119",
+                        "rolling upgrade from version 1.0, downgrade, and upgrade again",
+                        "P1 C1 C2 C7",
+                        1,
                         trial -> play(trial, ReleasedBuild.PREVIOUS, 3),
                         Need.HISTORY));
     }
