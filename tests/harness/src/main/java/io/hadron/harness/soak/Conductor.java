@@ -14,6 +14,7 @@ import io.hadron.harness.soak.load.Loads;
 import io.hadron.harness.soak.load.Site;
 import io.hadron.harness.soak.result.Entry;
 import io.hadron.harness.soak.result.SoakLog;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +83,9 @@ final class Conductor {
 
     void run() throws Exception {
         String oldJars = OLD.classPath();
+        Path tier = Files.createDirectories(options.work().resolve(Site.DATA).resolve(Site.TIER));
         cluster.preparing(node -> {
+            node.setForToday("HADRON_TIER_URL", tier.toAbsolutePath().toString());
             HttpApi.fixPort(node);
             node.install(oldJars);
         });

@@ -134,7 +134,9 @@ final class Backups implements Load {
     private void restore() throws Exception {
         Path folder = site.folder("restored");
         long compared = 0;
-        try (var cluster = new ProcessCluster(ClusterOptions.direct(1).withKafka(), folder)) {
+        String tier = site.folder("restored/tier").toAbsolutePath().toString();
+        ClusterOptions options = ClusterOptions.direct(1).withKafka().with("HADRON_TIER_URL", tier);
+        try (var cluster = new ProcessCluster(options, folder)) {
             cluster.start();
             new Operator(cluster, folder, Site.COMMAND_PATIENCE)
                     .hadron(0, "backup", "restore", destination, "--replicas", "1", "--keep-all");

@@ -44,9 +44,10 @@ public final class Loads {
     }
 
     /** Returns the loads that need a newer feature level. They go before the others. */
-    public static List<Load> afterTheUpgrade(Site site) {
+    public static List<Load> afterTheUpgrade(Site site) throws Exception {
         return List.of(
                 new Records(
-                        "dense Kafka topic", site, site.kafka(), TOPIC.withStream("dense-work")));
+                        "dense Kafka topic", site, site.kafka(), TOPIC.withStream("dense-work")),
+                new Tier(site));
     }
 }

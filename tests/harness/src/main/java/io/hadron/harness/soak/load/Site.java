@@ -43,6 +43,9 @@ public final class Site {
     /** The directory within the work directory that is deleted after a good run. */
     public static final String DATA = "data";
 
+    /** The directory within {@link #DATA} that all nodes share as their tier. */
+    public static final String TIER = "tier";
+
     private static final Duration POLL = Duration.ofMillis(250);
     private static final int EXAMPLES = 10;
 
