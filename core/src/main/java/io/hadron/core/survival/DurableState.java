@@ -23,11 +23,22 @@ public enum DurableState {
                     kept("a forced promotion lists the loss"),
                     kept("those of the survivor"),
                     deleted(),
-                    deleted())),
+                    deleted(),
+                    kept())),
+    TIERED_RECORDS(
+            "records in the tier",
+            "table CONTROL_GROUPS, table TIER_IDENTITY",
+            List.of(
+                    kept("the backup has its own copy"),
+                    kept("the mirror has its own copy"),
+                    kept(),
+                    deleted(),
+                    refused(),
+                    kept())),
     PRODUCERS(
             "the last batches of each producer",
             "key p, key s",
-            List.of(afresh(), afresh(), kept(), kept(), kept())),
+            List.of(afresh(), afresh(), kept(), kept(), kept(), kept())),
     TRANSACTIONS(
             "the records of transactions",
             "key t",
@@ -36,13 +47,17 @@ public enum DurableState {
                     kept("whole, if the promotion is planned"),
                     kept("the last ones may remain in part"),
                     deleted(),
-                    deleted())),
-    IDS("OutTable ids with a record", "key i", List.of(kept(), kept(), kept(), kept(), refused())),
+                    deleted(),
+                    kept())),
+    IDS(
+            "OutTable ids with a record",
+            "key i",
+            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
     DELETED_IDS(
             "OutTable ids beyond retention",
             "key i",
-            List.of(kept(), kept(), kept(), kept("within their horizon"), refused())),
-    CURSORS("HTTP cursors", "key o", List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept("within their horizon"), refused(), kept())),
+    CURSORS("HTTP cursors", "key o", List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     GROUP_PROGRESS(
             "the progress of groups, with single acks and the order of keys",
             "document Group, key c",
@@ -51,11 +66,12 @@ public enum DurableState {
                     kept(),
                     kept("a group that is ahead goes back"),
                     reported("`skipped`"),
-                    reported("a missed tombstone is a finding"))),
+                    reported("a missed tombstone is a finding"),
+                    kept())),
     DELAYS(
             "delayed messages, and cancelled delays",
             "key c",
-            List.of(kept(), kept(), kept(), reported("`skipped`"), refused())),
+            List.of(kept(), kept(), kept(), reported("`skipped`"), refused(), kept())),
     NACK_DELAYS(
             "the delay after a nack",
             "key c",
@@ -64,8 +80,10 @@ public enum DurableState {
                     afresh("the message comes at once"),
                     kept(),
                     reported("`skipped`"),
-                    reported())),
-    GROUP_PAUSES("pauses of groups", "key c", List.of(kept(), kept(), kept(), kept(), kept())),
+                    reported(),
+                    kept())),
+    GROUP_PAUSES(
+            "pauses of groups", "key c", List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     DEAD_LETTERS(
             "dead letters",
             "document Stream",
@@ -74,15 +92,16 @@ public enum DurableState {
                     kept(),
                     kept("lost ones are not always written again"),
                     deleted(),
-                    refused())),
+                    refused(),
+                    kept())),
     REDRIVE_MARKS(
             "the marks of `dlq redrive`",
             "key c",
-            List.of(kept(), kept(), kept(), kept(), refused())),
+            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
     KAFKA_OFFSETS(
             "the offsets of Kafka's groups",
             "system kafka-groups",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     KAFKA_TRANSACTIONS(
             "Kafka's transactions, with their offsets",
             "key t, system transactions",
@@ -91,65 +110,76 @@ public enum DurableState {
                     kept("an open one stops a planned promotion"),
                     kept("the last ones may remain in part"),
                     deleted("the offsets stay"),
-                    deleted("the offsets stay"))),
+                    deleted("the offsets stay"),
+                    kept())),
     KAFKA_GROUP_CONFIGS(
             "the configs of Kafka's groups",
             "table KAFKA_GROUPS",
-            List.of(local(), local(), kept(), kept(), kept())),
-    ENDED_INSTANCES("ended instances", "key c", List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(local(), local(), kept(), kept(), kept(), kept())),
+    ENDED_INSTANCES(
+            "ended instances", "key c", List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     OPEN_INSTANCES(
             "open instances, with their done stages and keys",
             "document Pipeline, key c",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     RESTING_INSTANCES(
             "resting instances on disk",
             "key A, key B",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     OUTPUTS(
             "the outputs of done stages",
             "key c",
-            List.of(kept(), kept(), kept(), kept("for later stages"), kept("for later stages"))),
+            List.of(
+                    kept(),
+                    kept(),
+                    kept(),
+                    kept("for later stages"),
+                    kept("for later stages"),
+                    kept())),
     CANCELLATIONS(
             "cancellations whose compensation is due",
             "key c",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     PASSED_LIMITS(
             "time limits that have passed",
             "key c",
-            List.of(kept(), kept(), kept(), kept(), refused())),
+            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
     REVISIONS(
             "the revisions of open instances",
             "key c",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     INSTANCE_EVENTS(
             "the events of open instances, beyond retention",
             "key c",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     WAITS(
             "waiting instances, and their remaining time",
             "key c",
-            List.of(kept(), kept(), kept(), kept(), refused())),
-    TRIGGER_IDS("the ids of triggers", "key c", List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
+    TRIGGER_IDS(
+            "the ids of triggers",
+            "key c",
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     UNREAD_TRIGGERS(
             "the unread triggers of a paused workflow",
             "key c",
-            List.of(kept(), kept(), kept(), reported("`lost`"), refused())),
+            List.of(kept(), kept(), kept(), reported("`lost`"), refused(), kept())),
     STAGE_KEYS(
             "the idempotency keys of stages",
             "key o",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     SINK_KEYS(
             "the idempotency keys of sinks",
             "key o",
-            List.of(kept(), kept(), kept(), kept(), kept())),
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     SCHEDULES(
             "schedules, with their due times and pauses",
             "document Schedule, key d, key p",
-            List.of(kept(), kept(), kept(), kept(), refused())),
+            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
     SINKS(
             "sinks, with their parked records",
             "document Connector, document Account, owned INPUT, owned PARKED, owned RATE",
-            List.of(kept("paused"), kept(), kept(), kept(), kept())),
+            List.of(kept("paused"), kept(), kept(), kept(), kept(), kept())),
     SOURCES(
             "sources, with their progress",
             "document Connector, owned TASKS, owned SEEN, owned PROGRESS, owned TABLE",
@@ -158,19 +188,20 @@ public enum DurableState {
                     kept("a forced promotion stops them until a reset"),
                     kept("its last transactions may remain in part"),
                     kept(),
+                    kept(),
                     kept())),
     JOBS(
             "jobs, ended or half done",
             "document Job, owned RESULTS, owned CHUNKS",
-            List.of(kept("paused; not with `--stream`"), local(), kept(), kept(), kept())),
+            List.of(kept("paused; not with `--stream`"), local(), kept(), kept(), kept(), kept())),
     PLUGINS(
             "plugins, with their versions",
             "document Plugin, owned VERSIONS, owned CHUNKS",
-            List.of(kept(), local(), kept(), kept(), kept())),
+            List.of(kept(), local(), kept(), kept(), kept(), kept())),
     ROLES(
             "roles and issuers",
             "document Role, document Issuer, table ACCESS_VERSION",
-            List.of(kept(), local(), kept("old ones may return"), kept(), kept())),
+            List.of(kept(), local(), kept("old ones may return"), kept(), kept(), kept())),
     USERS(
             "users and tokens",
             "document User, document Token, table USERS, table TOKENS",
@@ -178,6 +209,7 @@ public enum DurableState {
                     kept("only with `--with-access`"),
                     local(),
                     kept("revoked ones may return"),
+                    kept(),
                     kept(),
                     kept())),
     SETTINGS(
@@ -188,11 +220,12 @@ public enum DurableState {
                     reported("partitions follow; a shorter retention than the source's is named"),
                     kept(),
                     kept(),
+                    kept(),
                     kept())),
     BRANCHES(
             "the branches that manage objects",
             "table BRANCHES",
-            List.of(kept(), local(), kept(), kept(), kept())),
+            List.of(kept(), local(), kept(), kept(), kept(), kept())),
     MIRRORS(
             "the place of a mirror in its source",
             "document Link, key m, key l",
@@ -201,7 +234,8 @@ public enum DurableState {
                     local(),
                     kept(),
                     reported("`lostOffsets`"),
-                    reported("`stale`"))),
+                    reported("`stale`"),
+                    kept())),
     BACKUP_CHAINS(
             "the place of an incremental backup",
             "key r",
@@ -210,11 +244,12 @@ public enum DurableState {
                     afresh("in a new destination"),
                     kept(),
                     reported(),
-                    afresh("the partition is copied anew"))),
+                    afresh("the partition is copied anew"),
+                    kept())),
     CLUSTER(
             "the cluster itself: its id, nodes, settings, sessions and audit trail",
             "table COUNTERS, table NODES, table CONTROL_GROUPS, table TOMBSTONES, table REQUESTS, table AUDIT, table FEATURE_LEVEL, table SESSIONS, table REVOKED, table SECURITY_MODES, table SECURITY_LATCH, table HEALING, system events, system audit, system metrics",
-            List.of(local(), local(), kept(), kept(), kept()));
+            List.of(local(), local(), kept(), kept(), kept(), kept()));
 
     private final String title;
     private final String places;

@@ -13,5 +13,7 @@ public enum Hazard {
     /** Retention deletes the records to which the state refers. */
     RETENTION,
     /** Key compaction removes these records, and their tombstones. */
-    COMPACTION
+    COMPACTION,
+    /** These records move to the tier, and leave the disks. */
+    TIER
 }

@@ -110,7 +110,7 @@ class DurableStateTest {
                         .collect(
                                 Collectors.joining(
                                         "",
-                                        "| state | restore | promotion | forced recovery | retention | compaction |\n|---|---|---|---|---|---|\n",
+                                        "| state | restore | promotion | forced recovery | retention | compaction | tier |\n|---|---|---|---|---|---|---|\n",
                                         ""));
         if (Boolean.getBoolean("hadron.rewrite")) {
             Files.writeString(

@@ -65,6 +65,15 @@ class EveryCellTest {
         play(Play.COMPACTION);
     }
 
+    @Test
+    void tier() throws Exception {
+        play(Play.TIER);
+    }
+
+    boolean isTiered() {
+        return false;
+    }
+
     boolean isDense() {
         return false;
     }
@@ -81,6 +90,9 @@ class EveryCellTest {
                 }
             }
             each((state, user) -> looks.put(state, plant(state, user)));
+            if (isTiered()) {
+                Play.moveToTier(scene);
+            }
             play.prepare(scene);
             each((_, user) -> user.laterChange.run());
             play.strike(scene, () -> each((_, user) -> user.lateWork.run()));

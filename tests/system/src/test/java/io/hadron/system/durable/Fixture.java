@@ -14,6 +14,7 @@ interface Fixture {
     static Fixture of(DurableState state) {
         return switch (state) {
             case RECORDS -> StreamFixtures::records;
+            case TIERED_RECORDS -> StreamFixtures::tieredRecords;
             case TRANSACTIONS -> StreamFixtures::transactions;
             case IDS -> StreamFixtures::ids;
             case DELETED_IDS -> StreamFixtures::deletedIds;

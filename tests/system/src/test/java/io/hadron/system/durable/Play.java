@@ -20,7 +20,8 @@ enum Play {
     FORCED_PROMOTION(Hazard.LINK),
     FORCED_RECOVERY(Hazard.RECOVERY),
     RETENTION(Hazard.RETENTION),
-    COMPACTION(Hazard.COMPACTION);
+    COMPACTION(Hazard.COMPACTION),
+    TIER(Hazard.TIER);
 
     final Hazard hazard;
 
@@ -67,7 +68,20 @@ enum Play {
                 scene.exposed.keySet().forEach(name -> deleteKeys(new User(scene, name)));
                 erase(scene, User.COMPACTED, "retention: {compact: true}");
             }
+            case TIER -> {
+                moveToTier(scene);
+                // After a restart, no cache has the records.
+                scene.stopWorker();
+                scene.node.stop();
+                scene.node.restart();
+                scene.startWorker();
+            }
         }
+    }
+
+    static void moveToTier(Scene scene) {
+        retain(scene, "retention: {local: {time: 1s}}");
+        scene.exposed.keySet().forEach(name -> new User(scene, name).awaitTiered());
     }
 
     private static void restore(Scene scene, Runnable lateWork) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.cli.CliRun;
 import io.hadron.core.survival.Hazard;
+import io.hadron.launch.FileTrees;
 import io.hadron.server.fixture.InProcessCluster;
 import io.hadron.server.fixture.InProcessNode;
 import io.hadron.worker.Worker;
@@ -29,7 +30,7 @@ final class Scene implements AutoCloseable {
     final InProcessCluster first;
     final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** The specs of the streams whose records retention and compaction remove, by name. */
+    /** The specs of the streams on which retention, compaction and the tier act, by name. */
     final Map<String, String> exposed = new ConcurrentHashMap<>();
 
     /** The output of the commands that have brought the state back. */
@@ -52,8 +53,12 @@ final class Scene implements AutoCloseable {
         startWorker();
     }
 
-    private static String[] settings() {
-        return new String[] {"kafka.enabled=true", "storage.retentionInterval=1s"};
+    private String[] settings() {
+        Path tier = unchecked(() -> Files.createTempDirectory("hadron-tier"));
+        open.push(() -> FileTrees.delete(tier));
+        return new String[] {
+            "kafka.enabled=true", "storage.retentionInterval=1s", "tier.url=" + tier
+        };
     }
 
     /** Returns the second cluster, which starts at the first call. */

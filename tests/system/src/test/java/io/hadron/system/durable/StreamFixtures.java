@@ -36,6 +36,21 @@ final class StreamFixtures {
         };
     }
 
+    static Callable<Fate> tieredRecords(User user) {
+        user.stream();
+        long offset = user.publish("a").get("offset").asLong();
+        String compact = user.scene.hazard == Hazard.COMPACTION ? "compact: true, " : "";
+        user.apply("Stream", "$", "retention: {" + compact + "local: {time: 1s}}");
+        user.awaitTiered();
+        return () -> {
+            assertThat(user.records("$"))
+                    .allMatch(record -> record.get("offset").asLong() == offset);
+            Fate fate = fateOf(user.values("$"), "a");
+            assertThat(user.publish("new").get("offset").asLong()).isGreaterThan(offset);
+            return fate;
+        };
+    }
+
     /** Deletions before and after the first copy end inside the batch of the record that stays. */
     private static long publishBehindDeleted(User user) {
         user.client()

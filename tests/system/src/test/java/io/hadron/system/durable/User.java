@@ -64,7 +64,7 @@ final class User {
         return Scene.run(scene.node, own(line));
     }
 
-    /** Creates the stream with the fixture's name. Retention and compaction act on it. */
+    /** Creates the stream with the fixture's name. Retention, compaction and the tier act on it. */
     void stream(String... fields) {
         String spec = Stream.of(fields).map(field -> field + ", ").collect(Collectors.joining());
         apply(
@@ -116,6 +116,20 @@ final class User {
         long end = admin().offsets(name, StartAt.first()).getFirst().committedEnd();
         admin().trim(name, 0, end);
         assertThat(values("$")).isEmpty();
+    }
+
+    /** Waits until the present records of the stream have left its leaders' disks. */
+    void awaitTiered() {
+        JsonNode records = records("$");
+        patiently()
+                .untilAsserted(() -> {
+                    List<JsonNode> firsts = get("/tier?stream=default/$").findValues("localFirst");
+                    for (JsonNode record : records) {
+                        assertThat(firsts.get(record.get("partition").asInt()).asLong())
+                                .as("the first local offset of %s", name)
+                                .isGreaterThan(record.get("offset").asLong());
+                    }
+                });
     }
 
     /** Waits for the next message of a group, or the next task of a stage. */
