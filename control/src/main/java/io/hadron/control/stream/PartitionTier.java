@@ -30,6 +30,11 @@ public final class PartitionTier {
     /** Exists while this replica serves, on a node with a tier. */
     private @Nullable TierTerm term;
 
+    /**
+     * Outlives a term: the metadata may lag behind its commits, or drop the stream during a read.
+     */
+    private TierRow lastRow = RowRules.NONE;
+
     PartitionTier(StreamController partition, @Nullable NodeTier node, Executor diskReads) {
         this.partition = partition;
         this.node = node;
@@ -61,6 +66,7 @@ public final class PartitionTier {
 
     void stop() {
         if (term != null) {
+            lastRow = row();
             term.stop();
             term = null;
         }
@@ -84,9 +90,14 @@ public final class PartitionTier {
 
     /** The committed row. Only a leader is sure to know the newest one. */
     TierRow row() {
-        return term != null
-                ? term.rows().committed()
-                : Objects.requireNonNullElse(storedRow(partition), RowRules.NONE);
+        if (term != null) {
+            return term.rows().committed();
+        }
+        TierRow stored = storedRow(partition);
+        if (stored != null && stored.mayFollow(lastRow)) {
+            lastRow = stored;
+        }
+        return lastRow;
     }
 
     /** The row with the changes that wait for their commit. */

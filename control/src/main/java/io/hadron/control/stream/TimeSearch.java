@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  * them.
  */
 final class TimeSearch {
+    private static final long RETRY_MS = 5;
     private static final int USUAL_READ = 256 << 10;
 
     /**
@@ -39,8 +40,21 @@ final class TimeSearch {
 
     /** Searches the committed records on a disk thread, and calls back on the shard. */
     static void start(ReplicaLog log, Executor diskReads, long timeMs, Consumer<Long> then) {
+        start(log, diskReads, timeMs, log.committedEnd(), then);
+    }
+
+    private static void start(
+            ReplicaLog log, Executor diskReads, long timeMs, long committed, Consumer<Long> then) {
         Shard shard = log.shard();
-        long end = log.committedEnd();
+        long end =
+                Math.min(
+                        committed,
+                        Math.min(log.unsureFrom(), shard.store().bounds(log.group()).end()));
+        if (end < committed && log.isServing()) {
+            // Followers have committed records that this disk does not have yet.
+            shard.schedule(RETRY_MS, () -> start(log, diskReads, timeMs, committed, then));
+            return;
+        }
         diskReads.execute(() -> {
             try {
                 long found = find(shard.store(), log.group(), timeMs, end);

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.control.log.ReadResult;
+import io.hadron.control.share.Team;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.OffsetKind;
+import io.hadron.core.model.Retention;
+import io.hadron.core.replication.StopReason;
 import io.hadron.core.tier.TierRow;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +77,31 @@ class TierRecoveryTest extends TieredTrio {
         tier.bucket.outage = "no route";
         trio.lead(3);
         assertThat(trio.leader().originAt(oldest)).isEqualTo(origin);
+    }
+
+    @Test
+    void aReadThatOutlivesItsTermAndItsRowIsNoSkip() {
+        start(TIERED);
+        long offset = move("a");
+        List<ReadResult> results = new ArrayList<>();
+        trio.leader().read(offset, 1, results::add);
+        tier.row = null;
+        trio.leader().close(StopReason.DELETED);
+        assertThat(await(results)).isInstanceOf(ReadResult.Batches.class);
+    }
+
+    @Test
+    void aSearchByTimeWaitsForTheLeadersDisk() {
+        start(spec(Retention.UNLIMITED));
+        trio.node(1).writes = false;
+        long offset = client.publish("a");
+        assertThat(
+                        ask(reply -> {
+                            trio.leader().offsetForTime(0, Team.UNLIMITED, reply);
+                            trio.settle();
+                            trio.node(1).writes = true;
+                        }))
+                .isEqualTo(offset);
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.hadron.control.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.log.LogCleaning;
+import io.hadron.control.session.Reply;
+import io.hadron.control.share.Team;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.consumer.ConsumerInput;
@@ -224,7 +226,9 @@ class ThinnedLogTest extends OnePartition {
     void aSearchByTimeFindsAKeptRecord() throws Exception {
         try (PartitionBench bench = start(batch(1, ".."), gap(3, BILLION), batch(BILLION, "..a"))) {
             AtomicLong found = new AtomicLong(-1);
-            bench.on(() -> bench.partition.offsetForTime(1_000, found::set));
+            bench.on(() ->
+                    bench.partition.offsetForTime(
+                            1_000, Team.UNLIMITED, Reply.of(found::set, _ -> {})));
             bench.until(() -> found.get() >= 0);
             assertThat(found).hasValue(BILLION + 2);
         }
