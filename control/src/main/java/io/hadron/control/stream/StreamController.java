@@ -335,25 +335,9 @@ public final class StreamController {
     /**
      * Finds the first offset whose record has this timestamp or a later one.
      *
-     * @param then receives the offset on the shard; the committed end if there is no such record
+     * @param reply receives the offset on the shard; the committed end if there is no such record.
+     *     It fails if the tier does not answer in time, or is damaged
      */
-    public void offsetForTime(long timeMs, Consumer<Long> then) {
-        offsetForTime(
-                timeMs,
-                Team.UNLIMITED,
-                Reply.of(
-                        then,
-                        _ ->
-                                shard.schedule(
-                                        200,
-                                        () -> {
-                                            if (isServing()) {
-                                                offsetForTime(timeMs, then);
-                                            }
-                                        })));
-    }
-
-    /** As above, but fails if the tier does not answer in time, or is damaged. */
     public void offsetForTime(long timeMs, Team team, Reply<Long> reply) {
         new OffsetForTime(this, services.logs().diskReads(), timeMs, team, reply).from(0);
     }
