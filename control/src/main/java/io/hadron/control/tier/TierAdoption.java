@@ -140,10 +140,10 @@ public final class TierAdoption {
             } else {
                 reads.packAt(
                         log,
-                        known.tierEnd() - 1,
+                        offer.joint(),
                         on(
                                 pack -> {
-                                    if (pack.equals(known.newest())) {
+                                    if (offer.continuesWith(pack)) {
                                         measure(offer, log);
                                     } else {
                                         tryNext();

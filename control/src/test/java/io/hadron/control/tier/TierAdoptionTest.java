@@ -97,6 +97,14 @@ class TierAdoptionTest {
     }
 
     @Test
+    void packsThatComeBackReplaceAnAdoptedOrphan() {
+        PackList root = upload(PackList.EMPTY, 1, 1, 0);
+        PackList orphan = upload(root, 1, 1, 0);
+        PackList real = upload(root, 3, 2, 0);
+        assertThat(find(row(0, orphan), 9)).isEqualTo(new TierAnswer.Found<>(row(0, real)));
+    }
+
+    @Test
     void onlyAnEmptyFolderLetsARowBeginAtTheLowMark() {
         assertThat(find(null, 9)).isEqualTo(new TierAnswer.Found<>(TierRow.startingAt(4)));
         rig.pack(4);

@@ -1,5 +1,7 @@
 package io.hadron.core.tier;
 
+import java.util.Objects;
+
 /**
  * The row that a listed pack offers after the metadata have lost rows.
  *
@@ -29,6 +31,22 @@ public record AdoptedRow(TierRow known, Catalog.Stored pack) {
      */
     public boolean overlaps() {
         return first() < known.tierEnd();
+    }
+
+    /** Returns the first live offset of the known newest pack. The rows must overlap. */
+    public long joint() {
+        return Math.max(first(), Objects.requireNonNull(known.newest()).base());
+    }
+
+    /**
+     * Whether the offered pack at the {@link #joint} is the known one, or another attempt at it. An
+     * earlier search may have adopted an orphan while the later packs were missing.
+     */
+    public boolean continuesWith(PackRef offered) {
+        PackRef newest = Objects.requireNonNull(known.newest());
+        return offered.base() == newest.base()
+                && Objects.equals(offered.previous(), newest.previous())
+                && offered.name().term() >= newest.name().term();
     }
 
     /** Returns an upper bound of the live bytes, for which no other file is needed. */

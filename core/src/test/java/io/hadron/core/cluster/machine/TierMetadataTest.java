@@ -8,15 +8,21 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.LocalRetention;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.StreamType;
 import io.hadron.core.tier.TierRow;
 import java.time.Duration;
 import java.util.List;
@@ -169,6 +175,27 @@ class TierMetadataTest {
         assertThat(scene.state.tombstone(old).tierPasses()).isOne();
         scene.run(new TierCommand.FolderEmptied(old, 1, 99));
         assertThat(scene.state.tombstones()).isEmpty();
+    }
+
+    @Test
+    void aReplacementAndADeletedNamespaceLeaveTombstonesToo() {
+        var table =
+                new StreamSpec(
+                        StreamType.OUT_TABLE, 1, 1, TIERED, StreamSpec.DEFAULT_MAX_RECORD_SIZE);
+        scene.applied(
+                Wishes.apply(
+                        "",
+                        ChangeSet.Options.NONE.allowing(List.of(Wishes.ref("Stream/" + NAME))),
+                        new DesiredObject(
+                                QualifiedName.parse(NAME), Labels.NONE, table, Origin.NONE),
+                        Wishes.namespace("team"),
+                        Wishes.stream("team/tiered", 1, TIERED),
+                        Wishes.stream("team/plain", 1)));
+        scene.applied(
+                Wishes.delete("", "Namespace/team", "Stream/team/tiered", "Stream/team/plain"));
+        assertThat(scene.state.tombstones())
+                .extracting(dead -> dead.ref().name() + " " + dead.tierPasses())
+                .containsExactlyInAnyOrder("clicks 2", "tiered 2", "plain 0");
     }
 
     @Test
