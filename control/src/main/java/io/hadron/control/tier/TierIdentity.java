@@ -175,7 +175,7 @@ public final class TierIdentity {
                                     expected == null
                                             ? ""
                                             : " (in this cluster's tier it holds "
-                                                    + expected
+                                                    + IdentityFile.line(expected)
                                                     + ")"));
         }
 

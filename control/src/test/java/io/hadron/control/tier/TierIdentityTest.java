@@ -3,6 +3,7 @@ package io.hadron.control.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.tier.IdentityFile;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -39,7 +40,10 @@ class TierIdentityTest {
         rig.claim();
         byte[] right = rig.bucket.files.remove(JanitorRig.IDENTITY);
         assertThat(rig.claim())
-                .contains(JanitorRig.IDENTITY, "is missing", rig.state.tierIdentity().toString());
+                .contains(
+                        JanitorRig.IDENTITY,
+                        "is missing",
+                        new String(right, StandardCharsets.US_ASCII).strip());
         assertThat(rig.bucket.files).isEmpty();
         rig.bucket.files.put(JanitorRig.IDENTITY, new byte[100_000]);
         assertThat(rig.claim()).contains("holds no identity");
@@ -47,6 +51,15 @@ class TierIdentityTest {
         assertThat(rig.claim()).contains("foreign identity");
         rig.bucket.files.put(JanitorRig.IDENTITY, right);
         assertThat(rig.claim()).isNull();
+    }
+
+    @Test
+    void aFlippedBitIsNeverCommitted() {
+        byte[] file = IdentityFile.encode(new UUID(5, 5));
+        file[0] ^= 1;
+        rig.bucket.files.put(JanitorRig.IDENTITY, file);
+        assertThat(rig.claim()).contains("holds no identity");
+        assertThat(rig.state.tierIdentity()).isNull();
     }
 
     @Test
