@@ -10,7 +10,7 @@ import { bytes } from '../../kit/format.js';
 export function retentionOf({ spec: { retention = {} } }) {
   const limits = [retention.time, retention.size && `${retention.size} a partition`].filter(Boolean);
   if (retention.compact) return ['compacted', ...limits].join(', ');
-  return limits.join(' or ') || 'unlimited';
+  return (limits.join(' or ') || 'unlimited') + (retention.local ? ', tiered' : '');
 }
 
 /**

@@ -20,9 +20,10 @@ import { MessageBrowser } from '../messages/browser.js';
 import { MessageDrawer } from '../messages/drawer.js';
 import { PublishDialog } from '../messages/publish.js';
 import { badgesOf, sizeOf, whyReadOnly } from './facts.js';
+import { TierTable } from './tier.js';
 
 /**
- * @import { GroupRow, StreamStatusPartition } from 'hadron-api'
+ * @import { GroupRow, StreamStatusPartition, TierPartition } from 'hadron-api'
  * @import { Loaded } from '../../kit/poll.js'
  * @import { DescribedStream } from './facts.js'
  */
@@ -101,10 +102,11 @@ export default function StreamPage({ namespace, name }) {
 
 /** @param {DescribedStream} stream */
 function summary(stream) {
-  const { partitions, replicas, offsets, timestamps, retention: { time } = {} } = stream.spec;
+  const { partitions, replicas, offsets, timestamps, retention: { time, local } = {} } = stream.spec;
   const copies = [plural(partitions, 'partition'), plural(replicas, 'replica')];
   const kinds = [offsets === 'dense' && 'dense offsets', timestamps === 'broker' && 'broker timestamps'];
-  return [...copies, sizeOf(stream), time && `keeps up to ${time}`, ...kinds].filter(Boolean).join(' · ');
+  const tiered = local && `tiered after ${[local.time, local.size].filter(Boolean).join(' or ')}`;
+  return [...copies, sizeOf(stream), time && `keeps up to ${time}`, tiered, ...kinds].filter(Boolean).join(' · ');
 }
 
 /**
@@ -126,6 +128,10 @@ function StreamTabs({ described }) {
   const stream = fullName(described);
   /** @type {Loaded<GroupRow[]>} */
   const groups = usePoll('/groups', { stream });
+  // Packs outlive retention.local, so a stream without it may have rows too.
+  /** @type {Loaded<TierPartition[]>} */
+  const tier = usePoll('/tier', { stream }, spec.retention?.local ? {} : { everyMs: 60_000 });
+  const tierTab = { id: 'tier', label: 'Tier', body: html`<${TierTable} ...${tier} />` };
   const forbidden = missingRight([need('consume', stream)]);
   const [tab, setTab] = useParam('tab', 'messages');
   const tabs = [
@@ -146,6 +152,7 @@ function StreamTabs({ described }) {
           rowKey=${(/** @type {StreamStatusPartition} */ row) => row.partition}
           href=${(/** @type {StreamStatusPartition} */ row) => objectHref('Stream', stream, { partition: row.partition })} />`,
     },
+    ...(spec.retention?.local || tier.data?.length ? [tierTab] : []),
     {
       id: 'groups',
       label: 'Groups',

@@ -37,6 +37,23 @@ class StreamPagesTest extends OrdersTest {
     }
 
     @Test
+    void theTierShowsItsSizesAndLeavesUnknownOnesOut() {
+        answer(
+                "/tier\\?",
+                """
+                [{"stream":"s","partition":0,"first":0,"localFirst":81000000,"tierEnd":82000000,"end":82004711,
+                  "tierBytes":3298534883328,"localBytes":10737418240,"pendingBytes":5242880,"problem":""},
+                 {"stream":"s","partition":1,"first":0,"tierEnd":7,"tierBytes":2048,
+                  "problem":"its leader, node 2, has not answered"}]
+                """);
+        open("/streams/" + orders);
+        chooseTab("Tier");
+        assertThat(tableRows()).containsText(new String[] {"TiB", "node 2, has not answered"});
+        assertThat(tableRows().last()).not().containsText("0 B");
+        assertThat(Look.flaws(page, "stream-tier")).isEmpty();
+    }
+
+    @Test
     void followingResumesWithoutAGapAndSkipsAheadInAFlood() {
         define("Group", "billing", "stream: orders");
         open("/streams/" + orders);

@@ -1,0 +1,39 @@
+import { bytes } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { countColumn } from '../../kit/lists.js';
+import { Table } from '../../kit/table.js';
+import { Text } from '../../kit/text.js';
+
+/**
+ * @import { TierPartition } from 'hadron-api'
+ * @typedef {import('../../kit/table.js').Column<TierPartition>} Column
+ */
+
+/**
+ * @param {string} title
+ * @param {'tierBytes' | 'localBytes' | 'pendingBytes'} field
+ * @returns {Column}
+ */
+function sizeColumn(title, field) {
+  return { ...countColumn(title, (row) => row[field] ?? null), cell: (row) => bytes(row[field] ?? null) };
+}
+
+/** @type {Column[]} */
+const COLUMNS = [
+  { title: 'Partition', width: 100, sort: (row) => row.partition, cell: (row) => row.partition },
+  { title: 'Problem', sort: (row) => row.problem, cell: (row) => html`<${Text} value=${row.problem || 'None'} />` },
+  { ...countColumn('First offset', (row) => row.first), optional: true },
+  { ...countColumn('First on disk', (row) => row.localFirst ?? null), optional: true },
+  { ...countColumn('Tier end', (row) => row.tierEnd), optional: true },
+  { ...countColumn('Next offset', (row) => row.end ?? null), optional: true },
+  sizeColumn('In the tier', 'tierBytes'),
+  sizeColumn('On disk', 'localBytes'),
+  sizeColumn('Pending', 'pendingBytes'),
+];
+
+/** @param {import('../../kit/poll.js').Loaded<TierPartition[]>} props */
+export function TierTable({ data, error }) {
+  return html`
+    <${Table} label="Tier" columns=${COLUMNS} rows=${data} error=${error}
+      rowKey=${(/** @type {TierPartition} */ row) => row.partition} />`;
+}
