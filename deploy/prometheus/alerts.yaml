@@ -121,6 +121,13 @@ groups:
         annotations:
           summary: "A schedule publishes no events. See hadron describe Schedule/{{ $labels.namespace }}/{{ $labels.schedule }}."
 
+      - alert: HadronTierProblem
+        expr: sum by (namespace, stream) (hadron_tier_problems) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The tier is unreachable, damaged or behind. See hadron tier status {{ $labels.namespace }}/{{ $labels.stream }}."
+
       - alert: HadronMirrorStopped
         expr: sum by (link, namespace, stream) (hadron_mirror_stopped) > 0
         labels: {severity: critical}
