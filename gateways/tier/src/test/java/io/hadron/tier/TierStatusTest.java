@@ -1,0 +1,184 @@
+package io.hadron.tier;
+
+import static io.hadron.server.fixture.InProcessBroker.patiently;
+import static io.hadron.server.fixture.InProcessBroker.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
+import io.hadron.client.Publisher;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.TierCalls;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Report;
+import io.hadron.operations.finding.Finding;
+import io.hadron.operations.finding.Findings;
+import io.hadron.operations.tier.TierOverview;
+import io.hadron.operations.tier.TierPartition;
+import io.hadron.operations.tier.TierVerification;
+import io.hadron.operations.tier.TierVerification.Position;
+import io.hadron.operations.tier.TierVerifyResult;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class TierStatusTest {
+
+    @AutoClose
+    private static final TieredCluster CLUSTER =
+            new TieredCluster(3, TieredCluster.SECURED, "cluster.dormantAfter=1s");
+
+    @AfterEach
+    void heal() {
+        CLUSTER.bucket.heal();
+    }
+
+    @Test
+    void anOutageIsShownWithoutTheBucketOrOtherTeamsStreams() {
+        fill("theirs", 1, 3);
+        awaitTiered("theirs");
+        CLUSTER.bucket.outage(true);
+        fill("mine", 3, 3);
+        CLUSTER.apply("Role", "team", "allow: [{namespace: default, view: [mine]}]");
+        patiently()
+                .untilAsserted(() ->
+                        assertThat(status("mine"))
+                                .allMatch(row ->
+                                        row.problem().contains(CLUSTER.directory.toString())));
+        assertThat(unsettled("mine")).contains("(and 2 more)", "outage");
+        until(() -> unreachable().contains("Stream/default/mine"));
+
+        try (HadronClient team =
+                CLUSTER.connect(
+                        CLUSTER.admin().access().createToken("team", List.of("team")).secret())) {
+            TierCalls calls = ClientTools.of(team.admin()).tier();
+            List<TierCalls.Partition> rows = calls.status("", "");
+            assertThat(rows).hasSize(3).allMatch(row -> !row.problem().isEmpty());
+            assertThat(rows.toString()).doesNotContain("theirs", CLUSTER.directory.toString());
+            assertThatThrownBy(() -> calls.verify(rows.getFirst(), 0))
+                    .hasMessageContaining("operate");
+        }
+
+        CLUSTER.admin().delete(List.of(new ObjectRef("Stream", "default", "theirs")), true, false);
+        until(() -> unreachable().contains("Cluster"));
+        CLUSTER.bucket.heal();
+        awaitTiered("mine");
+        until(() -> !unreachable().contains("Stream/default/mine"));
+    }
+
+    @Test
+    void stoppedChecksFailAndTogetherCoverEveryPack() {
+        fill("long", 3, 3);
+        awaitTiered("long");
+        TierVerifyResult whole = verify("0/0", true).json();
+        assertThat(whole.ok()).isTrue();
+        assertThat(whole.packs()).isGreaterThanOrEqualTo(3);
+
+        long packs = 0;
+        int runs = 0;
+        for (String from = "0/0"; from != null; runs++) {
+            Report<TierVerifyResult> part = verify(from, false);
+            from = part.json().next();
+            packs += part.json().packs();
+            assertThat(part.shortfall()).isEqualTo(from == null ? null : FailureKind.UNAVAILABLE);
+        }
+        assertThat(runs).isEqualTo(3);
+        assertThat(packs).isEqualTo(whole.packs());
+    }
+
+    @Test
+    void statusNeedsNeitherTheBucketNorALeaderAndWakesNothing() {
+        fill("single", 3, 1);
+        fill("resting", 3, 3);
+        awaitTiered("single");
+        awaitTiered("resting");
+        CLUSTER.awaitDormant("resting");
+        ObjectRef resting = new ObjectRef("Stream", "default", "resting");
+        List<TierPartition> before = status("resting");
+        int leader =
+                Integer.parseInt(
+                        CLUSTER.admin()
+                                .describe(new ObjectRef("Stream", "default", "single"))
+                                .partitions()
+                                .getFirst()
+                                .leader());
+        CLUSTER.bucket.hold(true);
+        assertThat(CLUSTER.metrics(leader)).contains("hadron_tier_bytes{");
+        CLUSTER.stop(leader);
+        try {
+            TierPartition lost = status("single").getFirst();
+            assertThat(lost.localBytes()).isNull();
+            assertThat(lost.tierBytes()).isPositive();
+            assertThat(unsettled("single")).contains("has not answered");
+            // A new term would have moved the end.
+            patiently().untilAsserted(() -> assertThat(status("resting")).isEqualTo(before));
+            assertThat(CLUSTER.admin().dormantPartitions(resting)).hasSize(3);
+        } finally {
+            CLUSTER.restart(leader);
+        }
+    }
+
+    @Test
+    @Tag("campaign")
+    void pagesCoverThousandsOfPartitions() {
+        try (TieredCluster large = new TieredCluster(1)) {
+            for (String name : List.of("c", "b", "a")) {
+                large.apply("Stream", name, "partitions: 700, retention: {local: {time: 1d}}");
+            }
+            patiently()
+                    .untilAsserted(() ->
+                            assertThat(TierOverview.of(large, "", "").json())
+                                    .hasSize(2_100)
+                                    .doesNotHaveDuplicates()
+                                    .allMatch(row -> row.end() != null));
+        }
+    }
+
+    private static void fill(String stream, int partitions, int replicas) {
+        CLUSTER.apply(
+                "Stream",
+                stream,
+                "partitions: %d, replicas: %d, retention: {local: {time: 1s}}"
+                        .formatted(partitions, replicas));
+        try (Publisher publisher = CLUSTER.client().publisher(stream)) {
+            for (int partition = 0; partition < partitions; partition++) {
+                publisher.publish(Event.record("k", "v").partition(partition));
+            }
+        }
+    }
+
+    private static List<TierPartition> status(String stream) {
+        return TierOverview.of(CLUSTER, "", stream).json();
+    }
+
+    private static String unsettled(String stream) {
+        return TierOverview.unsettled(
+                CLUSTER, CLUSTER.admin().get("Stream", "default", stream).getFirst());
+    }
+
+    private static void awaitTiered(String stream) {
+        patiently()
+                .untilAsserted(() ->
+                        assertThat(status(stream))
+                                .allMatch(row -> Objects.equals(row.localBytes(), 0L)));
+    }
+
+    private static Report<TierVerifyResult> verify(String from, boolean goesOn) {
+        return new TierVerification(CLUSTER, "default/long", Position.parse(from))
+                .run((_, _, _) -> goesOn);
+    }
+
+    private static List<String> unreachable() {
+        return new Findings()
+                .check(CLUSTER, "").json().stream()
+                        .filter(finding -> finding.kind() == Finding.Kind.TIER_UNREACHABLE)
+                        .map(Finding::object)
+                        .toList();
+    }
+}
