@@ -6,6 +6,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.share.Team;
+import io.hadron.control.tier.TierAnswer;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.Fingerprint;
@@ -30,6 +31,29 @@ record ContinuityCheck(
     private static final int READ_BYTES = 256 << 10;
 
     void start(TermCheck terms) {
+        PartitionTier tier = partition.tier();
+        if (tier == null || tier.node() == null || proof.end() > partition.localFirst()) {
+            check(terms);
+            return;
+        }
+        // After a recovery, the log has other origins than the packs until it has loaded theirs.
+        TierReads reads = tier.reads();
+        reads.origins()
+                .load(answer -> {
+                    if (!partition.isServing()) {
+                        reply.fail(partition.notServing());
+                    } else if (answer instanceof TierAnswer.Found) {
+                        check(terms);
+                    } else {
+                        reads.judge(
+                                tier.first(),
+                                answer,
+                                result -> reply.fail(reads.failureOf(result)));
+                    }
+                });
+    }
+
+    private void check(TermCheck terms) {
         ReplicaLog log = partition.log();
         // The tables of a mirror follow its commits with a delay.
         if (proof.end() <= Math.min(log.committedEnd(), partition.transactions().appliedEnd())) {

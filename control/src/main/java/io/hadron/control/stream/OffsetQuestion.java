@@ -82,9 +82,10 @@ public sealed interface OffsetQuestion {
         long end = log.terms().endOf(term, log.committedEnd());
         // As in Kafka, an earlier term without records is answered with the one before it.
         long known = term == log.term() ? term : log.terms().termAt(end - 1);
-        if (partition.isTiered(end) && partition.losses().any()) {
+        PartitionTier tier = partition.tier();
+        if (tier != null && end < tier.paddedEnd()) {
             // The tier still has the records that the recovered log lacked.
-            return new Found(partition.localFirst(), term, -1);
+            return new Found(tier.paddedEnd(), term, -1);
         }
         return new Found(end, known == 0 ? term : known, -1);
     }

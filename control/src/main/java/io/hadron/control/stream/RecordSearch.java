@@ -136,7 +136,7 @@ final class RecordSearch {
                 best =
                         new Found(
                                 record.offset(),
-                                partition.log().terms().termAt(record.offset()),
+                                offsets.termAt(record.offset()),
                                 record.timestamp());
                 leastMs = record.timestamp() + 1;
             }
