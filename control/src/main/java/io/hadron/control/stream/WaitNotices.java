@@ -2,7 +2,10 @@ package io.hadron.control.stream;
 
 /** Decides when a client is told that its records wait for the tier. One object covers one wait. */
 public final class WaitNotices {
-    private static final long FIRST_MS = 2_000;
+    /**
+     * A little less than the longest read, or rounding could put the notice off by a whole read.
+     */
+    private static final long FIRST_MS = 1_900;
 
     /** Members that join during the wait need a notice too. Clients drop most repetitions. */
     private static final long AGAIN_MS = 4_000;

@@ -66,7 +66,7 @@ class ReaderOutageTest {
         try (Reader reader = stream.client.reader(stream.name).open()) {
             stream.awaitNotice(WAITS);
             assertThat(reader.caughtUp()).isFalse();
-            assertThat(LateRecords.failure(reader, "late", "")).hasMessageContaining(WAITS);
+            until(() -> LateRecords.failure(reader, "late", "").getMessage().contains(WAITS));
             Instant now = Instant.now();
             stream.publish("new");
             try (Reader current =
@@ -195,6 +195,7 @@ class ReaderOutageTest {
                         Allowance.unlimited().memory())) {
             var pulled = puller.pull(1, PATIENCE.multipliedBy(5));
             stream.awaitNotice(WAITS);
+            until(() -> puller.waitsFor() != null);
             scenes.endFault();
             try (var offer = pulled.join().getFirst()) {
                 assertThat(offer.content().valueText()).isEqualTo("old");

@@ -265,6 +265,10 @@ public final class Follower implements AutoCloseable {
         return reader != null && !reader.caughtUp();
     }
 
+    public boolean waitsForTier() {
+        return reader != null && reader.waitsFor() != null;
+    }
+
     public Cursor cursor() {
         List<Range> ranges = new ArrayList<>();
         unread.values().forEach(ranges::addAll);

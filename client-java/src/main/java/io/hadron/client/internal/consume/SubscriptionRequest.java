@@ -214,6 +214,7 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
             throw e;
         }
         consumer.ended().whenComplete((done, failure) -> buffer.end(failure));
+        buffer.explainBy(consumer.waits()::cause);
         return buffer.started(consumer::close);
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,7 @@ public final class PullBuffer<T> implements Puller<T> {
     private long bytes;
     private int paidChannels;
     private boolean lackedMemory;
+    private volatile Supplier<@Nullable String> waitCause = () -> null;
     private boolean expiring;
     private @Nullable Future<?> gathering;
     private volatile Runnable leave = () -> {};
@@ -154,6 +156,16 @@ public final class PullBuffer<T> implements Puller<T> {
             arriving.put(channel, frameBytes);
         }
         return !channel.unpaid;
+    }
+
+    /** Sets the source of {@link #waitsFor}. */
+    public void explainBy(Supplier<@Nullable String> cause) {
+        waitCause = cause;
+    }
+
+    @Override
+    public @Nullable String waitsFor() {
+        return waitCause.get();
     }
 
     /** Ends a push that has only brought a notice. The channel's demand stays open. */

@@ -3,6 +3,7 @@ package io.hadron.client.internal.pull;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets work only while a caller waits for it. It is meant for programs that pass work on to others,
@@ -27,6 +28,11 @@ public interface Puller<T> extends AutoCloseable {
 
     /** Returns false after a close or a final failure, such as a deleted group or a lost right. */
     boolean isOpen();
+
+    /** Returns why old messages are late, or null if no partition waits for the tier. */
+    default @Nullable String waitsFor() {
+        return null;
+    }
 
     /**
      * Waits for the settlements that were sent, and leaves. Open claims count as failed attempts,

@@ -21,6 +21,7 @@ final class RecordFeed implements EventFeed {
     private String id;
     private boolean begun;
     private int stalledWaits;
+    private boolean toldOfTier;
 
     /** Fails if the follower's cursor has too many partitions. */
     RecordFeed(Follower follower, ReadBuffers memory, RecordJson form, long count) {
@@ -70,7 +71,12 @@ final class RecordFeed implements EventFeed {
             id = now;
             out.id(id);
         }
-        if (stalledWaits == SILENT_WAITS) {
+        boolean waitsForTier = follower.waitsForTier();
+        if (waitsForTier && !toldOfTier) {
+            out.comment("waiting for the tier; see GET /api/v1/tier");
+        }
+        toldOfTier = waitsForTier;
+        if (stalledWaits == SILENT_WAITS && !waitsForTier) {
             out.comment(
                     starves
                             ? "waiting for memory that other HTTP requests hold"

@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +71,7 @@ final class Receive<T, R extends Received<R>> {
             List<Offer<T>> offers = pull(max, endNanos, gone);
             try {
                 if (offers.isEmpty() || !request.exchange().isOpen()) {
+                    Optional.ofNullable(puller.puller().waitsFor()).ifPresent(request::say);
                     return List.of();
                 }
                 request.caller().check();
