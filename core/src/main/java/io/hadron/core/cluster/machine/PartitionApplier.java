@@ -8,6 +8,7 @@ import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectRef;
@@ -127,6 +128,10 @@ final class PartitionApplier {
 
     private Tombstone bury(
             SchemaObject object, ObjectId stream, SortedSet<Purge> purges, int tierPasses) {
+        if (editor.featureLevel() >= FeatureLevel.TIERING) {
+            // A removed node may still be named as a holder, and would never confirm.
+            purges.removeIf(purge -> editor.node(purge.node()) == null);
+        }
         ObjectRef ref = object.ref();
         Tombstone tombstone =
                 new Tombstone(object.id(), ref, stream, timeMs, purges, tierPasses, 0);
