@@ -137,5 +137,13 @@ public enum Rule {
      */
     N1_NO_GAPS,
     /** After an answered deletion, neither that leader nor a later one serves a deleted record. */
-    N2_DELETED_FOR_GOOD
+    N2_DELETED_FOR_GOOD,
+    /**
+     * A record leaves a replica's disk only if it is deleted, or is in a stored and committed pack.
+     */
+    TS1_STORED_BEFORE_TRIM,
+    /** A file leaves the tier only if all its offsets are deleted, or its stream is. */
+    TS2_PACKS_STAY,
+    /** Only retention and trims delete records. No reader or group skips any other record. */
+    TS3_NO_SKIP
 }

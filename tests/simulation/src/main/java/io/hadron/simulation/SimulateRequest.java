@@ -59,6 +59,9 @@ final class SimulateRequest {
     @Option(names = "--dormant")
     boolean dormant;
 
+    @Option(names = "--tier")
+    boolean tier;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -101,7 +104,14 @@ final class SimulateRequest {
         if (dormant && (added || mirror || workflows || schedules || ledger || disasters || heal)) {
             throw new IllegalArgumentException("--dormant takes no other mode");
         }
-        if (dormant) {
+        if (tier
+                && (added || mirror || workflows || schedules || ledger || disasters || heal
+                        || dormant)) {
+            throw new IllegalArgumentException("--tier takes no other mode");
+        }
+        if (tier) {
+            options = options.withTier();
+        } else if (dormant) {
             options = options.withDormancy();
         } else if (heal) {
             options = options.withHealing();

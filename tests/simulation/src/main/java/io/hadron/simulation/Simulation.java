@@ -28,12 +28,14 @@ import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.controller.SchedulePlan;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.controller.SimGroup;
+import io.hadron.simulation.controller.TierPlan;
 import io.hadron.simulation.ledger.DisasterRun;
 import io.hadron.simulation.ledger.LedgerRun;
 import io.hadron.simulation.mirror.MirrorRun;
 import io.hadron.simulation.mirror.Scene;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.schedule.ScheduleRun;
+import io.hadron.simulation.tier.TierRun;
 import io.hadron.simulation.workflow.WorkflowRun;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Faults;
@@ -200,6 +202,11 @@ public final class Simulation {
         if (cluster.port().controller().plan() instanceof SchedulePlan plan) {
             var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
             standalone = new ScheduleRun(scene, plan);
+            return;
+        }
+        if (cluster.port().controller().plan() instanceof TierPlan plan) {
+            var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
+            standalone = new TierRun(scene, around, plan, faults.mixture(), (int) faultyMs());
             return;
         }
         if (options.load() == Load.DORMANT) {

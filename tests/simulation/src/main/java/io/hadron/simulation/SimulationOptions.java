@@ -85,6 +85,9 @@ public record SimulationOptions(
     }
 
     private static Load loadFor(PlantedBug bug) {
+        if (bug.needsTier()) {
+            return Load.TIER;
+        }
         if (bug.needsDisasters()) {
             return Load.DISASTERS;
         }
@@ -164,6 +167,10 @@ public record SimulationOptions(
         return with(Load.HEAL);
     }
 
+    public SimulationOptions withTier() {
+        return with(Load.TIER);
+    }
+
     public SimulationOptions withDormancy() {
         return with(Load.DORMANT);
     }
@@ -197,7 +204,7 @@ public record SimulationOptions(
         boolean graphs = load == Load.WORKFLOWS || load == Load.LEDGER || load == Load.DISASTERS;
         boolean alone = graphs && dice.chance(0.65) && nodes == 0;
         Mixture drawn = Mixture.draw(dice.split(), without, alone ? 1 : nodes);
-        if (graphs || load == Load.SCHEDULES) {
+        if (graphs || load == Load.SCHEDULES || load == Load.TIER) {
             drawn = drawn.withSkewOfAtMost(WORKFLOW_SKEW_MS);
         }
         return (load.hasPlain() && load != Load.DORMANT) ? drawn : drawn.thinned(dice.split());
@@ -244,6 +251,7 @@ public record SimulationOptions(
                     case DISASTERS -> " --disasters";
                     case LEDGER -> " --ledger";
                     case DORMANT -> " --dormant";
+                    case TIER -> " --tier";
                     case HEAL -> " --heal";
                     case MIRROR -> " --mirror";
                 }

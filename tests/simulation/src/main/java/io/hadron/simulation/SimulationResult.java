@@ -22,7 +22,7 @@ public record SimulationResult(
         Set<CrashPoint> crashed,
         List<Observation> history) {
 
-    private static final Pattern PROMISE = Pattern.compile("[A-Z][0-9A-G][:_]");
+    private static final Pattern PROMISE = Pattern.compile("(TS[0-9]|[A-Z][0-9A-G])[:_]");
 
     /**
      * Statistics of the run.
@@ -44,7 +44,7 @@ public record SimulationResult(
     public List<String> broken() {
         return problems.stream()
                 .filter(problem -> PROMISE.matcher(problem).lookingAt())
-                .map(problem -> problem.substring(0, 2))
+                .map(problem -> problem.split("[:_]", 2)[0])
                 .distinct()
                 .toList();
     }

@@ -15,6 +15,7 @@ import io.hadron.simulation.controller.CompactedSetup;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.StoredKey;
 import io.hadron.storage.BatchFrame;
+import io.hadron.storage.StoreOp;
 import io.hadron.storage.memory.DiskView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,6 +35,15 @@ import org.jspecify.annotations.Nullable;
  * (promises P8 and P9). It sees all disks at once, which no node can.
  */
 public final class Audit {
+
+    /** Follows the logs of all replicas. */
+    public interface LogWatcher {
+        /** A leader has committed this batch for the first time. */
+        default void committed(ReplicaLog log, ByteBuffer batch) {}
+
+        /** A replica asks its store to drop the offsets below a mark. */
+        default void trims(NodeId node, long group, long lowMark) {}
+    }
 
     private record ServedTerm(long group, long term) {}
 
@@ -73,6 +83,7 @@ public final class Audit {
     private final Map<Long, Consumer<ByteBuffer>> watchers = new HashMap<>();
     private final PublishedLog published = new PublishedLog();
     private final List<String> problems = new ArrayList<>();
+    private LogWatcher logWatcher = new LogWatcher() {};
 
     public Audit(SimController controller, Directory directory) {
         this.controller = controller;
@@ -228,6 +239,7 @@ public final class Audit {
             known.entries.put(entry.base, entry);
             ByteBuffer batch = Objects.requireNonNull(disk.batch(log.group(), at));
             dense.committed(group, batch);
+            logWatcher.committed(log, batch);
             Consumer<ByteBuffer> watcher = watchers.get(log.group());
             if (watcher != null) {
                 known.watched.add(batch.duplicate());
@@ -268,6 +280,14 @@ public final class Audit {
                         && controller.isCompacted(group)
                         && stored.epoch == original.epoch
                         && stored.last >= original.last);
+    }
+
+    public void watchLogs(LogWatcher watcher) {
+        logWatcher = watcher;
+    }
+
+    void trims(NodeId node, StoreOp.TrimPrefix trim) {
+        logWatcher.trims(node, trim.group(), trim.newLowMark());
     }
 
     DenseChecker dense() {

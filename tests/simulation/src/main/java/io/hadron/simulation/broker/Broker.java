@@ -23,6 +23,7 @@ import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Life;
 import io.hadron.simulation.world.Links;
 import io.hadron.simulation.world.Network;
+import io.hadron.simulation.world.SimBucket;
 import io.hadron.storage.memory.MemoryDisk;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,8 +46,8 @@ public final class Broker {
             History history,
             PlantedBug bug) {}
 
-    /** The connections of a process to clients, other nodes and the controller. */
-    public record Wires(Network clients, Links links, ControllerPort port) {}
+    /** The connections of a process to clients, other nodes, the controller and the tier. */
+    public record Wires(Network clients, Links links, ControllerPort port, SimBucket bucket) {}
 
     /**
      * Identifies a process.
@@ -93,7 +94,8 @@ public final class Broker {
                         life,
                         disk,
                         dice.split(),
-                        new DiskSabotage(bug, controller().ids(), life, dice.split()));
+                        new DiskSabotage(bug, controller().ids(), life, dice.split()),
+                        around.audit);
         this.shard = new SimShard(store, TAIL_BYTES, life, dice.split());
         this.peers = new Peers(this);
         this.inbox = new PeerInbox(this, dice);
@@ -258,6 +260,10 @@ public final class Broker {
 
     Network network() {
         return around.wires.clients;
+    }
+
+    SimBucket bucket() {
+        return around.wires.bucket;
     }
 
     Links links() {

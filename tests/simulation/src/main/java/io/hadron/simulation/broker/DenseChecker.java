@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -37,7 +36,10 @@ final class DenseChecker {
 
     /** Takes each batch of each log at its first commit. */
     void committed(ControlGroup group, ByteBuffer bytes) {
-        var stream = Objects.requireNonNull(controller.state().stream(group.stream()));
+        var stream = controller.state().stream(group.stream());
+        if (stream == null) {
+            return; // the leader has not heard of the deletion yet
+        }
         StreamSpec spec = stream.spec();
         if (group.kind() != ControlGroupKind.SPC || !spec.isDense()) {
             return;

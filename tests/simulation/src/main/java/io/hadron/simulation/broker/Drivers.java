@@ -6,27 +6,33 @@ import io.hadron.control.log.LogReader;
 import io.hadron.control.log.LogSizes;
 import io.hadron.control.log.LogTap;
 import io.hadron.control.node.BackgroundPace;
+import io.hadron.control.node.CommandSender;
 import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.stream.StreamClock;
+import io.hadron.control.tier.NodeTier;
+import io.hadron.control.tier.TierBucket;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.PushWindow;
 import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.controller.SchedulePlan;
+import io.hadron.simulation.controller.TierPlan;
 import io.hadron.simulation.controller.WorkflowPlan;
 import io.hadron.simulation.sabotage.DormancySabotage;
 import io.hadron.simulation.sabotage.LetterSabotage;
 import io.hadron.simulation.sabotage.NewsSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.sabotage.TierSabotage;
 import io.hadron.simulation.sabotage.TransactionSabotage;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Life;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 
 /** Assembles the server's drivers for one process, with small limits and the planted bugs. */
@@ -58,7 +64,8 @@ final class Drivers {
     static ReplicaDirector direct(Broker broker, GroupDefinitions definitions, Dice dice) {
         PlantedBug bug = broker.bug();
         Life life = broker.life();
-        Commands commands = new Commands(broker.node(), life, broker.port(), broker.audit(), bug);
+        CommandSender commands =
+                new Commands(broker.node(), life, broker.port(), broker.audit(), bug);
         PipelineSetup pipeline = broker.controller().pipeline();
         LogTap sabotage = new NewsSabotage(bug, broker.controller().ids(), life);
         LogTap tap =
@@ -97,6 +104,12 @@ final class Drivers {
                                 sizes.heapBytes() / 16 * 7 - plan.spareHeapBytes());
             }
         }
+        if (broker.controller().plan() instanceof TierPlan plan) {
+            Dice own = dice.split();
+            TierBucket bucket = TierSabotage.bucket(bug, broker.bucket().connect(life, own), life);
+            commands = TierSabotage.sender(bug, commands, bucket, broker.bucket().files().keySet());
+            broker.partitions().tierBy(tier(broker, plan, bucket, commands, own));
+        }
         return NodeGroups.direct(
                 new NodeGroups.Controller(
                         broker.metadata()::view,
@@ -128,5 +141,22 @@ final class Drivers {
                 broker.partitions(),
                 new LetterSabotage(definitions, broker.partitions(), bug, life),
                 List.of(broker.shard()));
+    }
+
+    private static NodeTier tier(
+            Broker broker, TierPlan plan, TierBucket bucket, CommandSender commands, Dice dice) {
+        Life life = broker.life();
+        Executor threads = work -> life.after(dice.between(0, 2), work);
+        var host =
+                new NodeTier.Host(
+                        broker.metadata()::view,
+                        commands::submit,
+                        life::after,
+                        () -> Instant.ofEpochMilli(life.clockMs()),
+                        () -> dice.between(1, Integer.MAX_VALUE - 1),
+                        threads);
+        var tier = new NodeTier(bucket, plan.settings(), broker.buffers(), threads, host);
+        tier.watchDisks(_ -> life.faults().isDiskFull());
+        return tier;
     }
 }

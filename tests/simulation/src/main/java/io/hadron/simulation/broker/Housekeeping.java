@@ -4,6 +4,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.batch.ControlBatch;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.sabotage.TierSabotage;
 import io.hadron.simulation.world.Dice;
 import java.util.List;
 
@@ -29,6 +30,7 @@ final class Housekeeping {
                 .execute(() -> {
                     for (StreamController partition : List.copyOf(broker.partitions().all())) {
                         partition.setDiskFull(full);
+                        TierSabotage.retaining(broker.bug(), partition, full);
                         partition.enforceRetention();
                     }
                     StreamController stream = broker.peekStream();

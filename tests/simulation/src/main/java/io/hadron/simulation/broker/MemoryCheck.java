@@ -2,11 +2,13 @@ package io.hadron.simulation.broker;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.tier.NodeTier;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.replication.Backlog;
 import io.hadron.simulation.controller.SimGroup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Checks the memory of one process: it must stay within its limits, and be freed when all work is
@@ -60,6 +62,19 @@ public record MemoryCheck(Broker broker, List<SimGroup> groups) {
             add(left, "dead letters", status == null ? 0 : status.progress().deadLettering());
         }
         return left;
+    }
+
+    /** Empties the caches in the next turn, and names the buffers that are in use now. */
+    public static List<String> heldBuffers(Broker broker) {
+        NodeTier tier = Objects.requireNonNull(broker.partitions().tier());
+        broker.inTurn(() -> {
+            broker.shard().tails().clear();
+            tier.reads().clear();
+        });
+        long live = broker.buffers().live();
+        return live == 0
+                ? List.of()
+                : List.of("V3: node " + broker.node() + " holds " + live + " buffers");
     }
 
     private void add(List<String> left, String what, long held) {

@@ -9,7 +9,7 @@ import java.util.List;
  * Buffers that are overwritten with garbage after their last release, as memory of a real pool
  * would be sooner or later. Using or releasing a buffer after that is reported as a defect.
  */
-final class SimBuffers implements BufferPool {
+public final class SimBuffers implements BufferPool {
 
     private static final byte GARBAGE = (byte) 0xA5;
 
@@ -91,7 +91,7 @@ final class SimBuffers implements BufferPool {
     }
 
     /** Copies the bytes of payloads, as a network does, and releases the payloads. */
-    static List<ByteBuffer> copies(List<Payload> payloads) {
+    public static List<ByteBuffer> copies(List<Payload> payloads) {
         List<ByteBuffer> copies =
                 payloads.stream()
                         .map(payload ->

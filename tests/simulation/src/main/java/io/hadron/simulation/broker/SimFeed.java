@@ -4,7 +4,7 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.Feed;
 
 /** A channel whose socket always has room. */
-abstract class SimFeed<A, P> implements Feed<A, P> {
+public abstract class SimFeed<A, P> implements Feed<A, P> {
     private static final Caller CALLER = new Caller(1, "simulated", "simulated");
 
     @Override

@@ -1,5 +1,6 @@
 package io.hadron.simulation.broker;
 
+import io.hadron.core.model.NodeId;
 import io.hadron.simulation.sabotage.DiskSabotage;
 import io.hadron.simulation.sabotage.StoredKey;
 import io.hadron.simulation.world.Crash;
@@ -47,13 +48,15 @@ final class SimStore implements Store {
     private final Life life;
     private final Dice dice;
     private final DiskSabotage sabotage;
+    private final Audit audit;
     private final MemoryStore store;
     private final boolean always;
     private List<Runnable> written = new ArrayList<>();
     private int queued;
     private boolean busy;
 
-    SimStore(int node, Life life, MemoryDisk disk, Dice dice, DiskSabotage sabotage) {
+    SimStore(int node, Life life, MemoryDisk disk, Dice dice, DiskSabotage sabotage, Audit audit) {
+        this.audit = audit;
         this.life = life;
         this.dice = dice;
         this.sabotage = sabotage;
@@ -156,7 +159,8 @@ final class SimStore implements Store {
                 life.pass(CrashPoint.STATE_INSTALLED);
                 return CrashPoint.STATE_DURABLE;
             }
-            case StoreOp.TrimPrefix _ -> {
+            case StoreOp.TrimPrefix trim -> {
+                audit.trims(new NodeId(store.identity().nodeId()), trim);
                 life.pass(CrashPoint.TRIM_ASKED);
                 return known == null ? CrashPoint.TRIM_DURABLE : known;
             }

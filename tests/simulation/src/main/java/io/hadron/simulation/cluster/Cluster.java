@@ -22,6 +22,7 @@ import io.hadron.simulation.world.Life;
 import io.hadron.simulation.world.Links;
 import io.hadron.simulation.world.Network;
 import io.hadron.simulation.world.Scheduler;
+import io.hadron.simulation.world.SimBucket;
 import io.hadron.simulation.world.Trace;
 import io.hadron.storage.memory.DiskView;
 import io.hadron.storage.memory.MemoryDisk;
@@ -81,7 +82,9 @@ public final class Cluster implements Directory {
                         size.dense());
         this.port = new ControllerPort(controller, scheduler, links, dice.split());
         this.audit = new Audit(controller, this);
-        var wires = new Broker.Wires(new Network(scheduler, faults), links, port);
+        var wires =
+                new Broker.Wires(
+                        new Network(scheduler, faults), links, port, new SimBucket(scheduler));
         this.around = new Broker.Wiring(this, wires, audit, new Retention(), history, bug);
         nodes.values().forEach(this::start);
         spread();
@@ -396,6 +399,10 @@ public final class Cluster implements Directory {
 
     public Retention retention() {
         return around.retention();
+    }
+
+    public SimBucket bucket() {
+        return around.wires().bucket();
     }
 
     public Links links() {

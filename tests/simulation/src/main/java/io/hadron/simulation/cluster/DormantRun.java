@@ -1,7 +1,6 @@
 package io.hadron.simulation.cluster;
 
 import io.hadron.core.model.ControlGroup;
-import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.world.Crash;
 import io.hadron.simulation.world.Faults;
 import io.hadron.simulation.world.Links;
@@ -64,7 +63,7 @@ public final class DormantRun {
         checker.observe();
         ControlGroup stream = stream();
         if (checked) {
-            useAll();
+            scene.useAll();
         } else if (!faults.isHealed()
                 && !lastLull
                 && checker.isOvertaken(stream)
@@ -72,16 +71,6 @@ public final class DormantRun {
             scene.cluster.kill(stream.leader(), Crash.Kind.PROCESS);
             scene.reached(DormantSituation.WRITE_OVERTOOK_MARK);
             lastLull = scene.dice.chance(0.3);
-        }
-    }
-
-    /** The final read needs leaders. */
-    private void useAll() {
-        for (long group : scene.controller().groups()) {
-            Broker process = scene.presumedLeader(group);
-            if (process != null) {
-                process.inTurn(() -> process.partitions().partition(group));
-            }
         }
     }
 

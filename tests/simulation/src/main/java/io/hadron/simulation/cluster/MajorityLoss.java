@@ -92,6 +92,7 @@ public record MajorityLoss(RunScene scene, long partition, long consumers) {
                 Math.max(
                         start.offset() + (start.marked() ? 0 : 1),
                         stored == null ? 0 : ByteBuffer.wrap(stored).getLong());
+        least = Math.max(least, log.lowMark());
         long end = least + scene.dice.between(0, (int) (log.committedEnd() - least));
         ByteBuffer last = end == 0 ? null : disk.batch(group, end - 1);
         end = last == null ? end : BatchFrame.lastOffset(last, 0) + 1;

@@ -80,7 +80,7 @@ public final class Nemesis {
             scheduler.after(
                     dice.between(1, spanMs),
                     () -> {
-                        if (!faults.isHealed()) {
+                        if (!faults.isHealed() && !cluster.port().controller().groups().isEmpty()) {
                             event.run();
                         }
                     });

@@ -165,6 +165,16 @@ public class RunScene {
         }
     }
 
+    /** Wakes the dormant partitions, since the final read needs leaders. */
+    public final void useAll() {
+        for (long group : controller().groups()) {
+            Broker process = presumedLeader(group);
+            if (process != null) {
+                process.inTurn(() -> process.partitions().partition(group));
+            }
+        }
+    }
+
     public final boolean isFaulty() {
         return !healed;
     }

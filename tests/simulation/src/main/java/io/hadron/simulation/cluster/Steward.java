@@ -1,5 +1,6 @@
 package io.hadron.simulation.cluster;
 
+import io.hadron.control.tier.NodeTier;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.NodeReachable;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
@@ -102,6 +103,10 @@ public final class Steward {
         }
         judge();
         var leader = seat.process();
+        NodeTier tier = leader == null ? null : leader.partitions().tier();
+        if (leader != null && tier != null) {
+            leader.life().run(tier.deletedFolders()::tick);
+        }
         if (healing != null && leader != null) {
             healing.lead(leader);
         }
@@ -109,6 +114,7 @@ public final class Steward {
             balance();
         }
         if (!balances) {
+            changes.removeIf(change -> isDeleted(change.family().getFirst()));
             List.copyOf(changes).forEach(this::advance);
             families().forEach(this::dismissLearners);
         }
@@ -206,6 +212,10 @@ public final class Steward {
         }
     }
 
+    private boolean isDeleted(long group) {
+        return !controller().latest().groups().containsKey(group);
+    }
+
     void cancelWishes() {
         changes.clear();
     }
@@ -258,6 +268,9 @@ public final class Steward {
 
     /** Starts another term while the one with the new replica set may not be established yet. */
     private void interrupt(long group) {
+        if (isDeleted(group)) {
+            return;
+        }
         GroupView view = controller().group(group);
         if (!cluster.port().isAway() && !view.candidates().isEmpty()) {
             controller().startTerm(group, view.term(), dice.pick(view.candidates()));

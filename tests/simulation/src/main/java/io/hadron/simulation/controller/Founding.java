@@ -105,6 +105,20 @@ final class Founding {
         }
     }
 
+    void addTiered(int replicas, TierPlan plan) {
+        apply(
+                TierPlan.change(
+                        new DesiredObject(
+                                NAMESPACE, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE)));
+        apply(
+                plan.stream(
+                        (StreamSpec) stream(TierPlan.STREAM, replicas).spec(),
+                        !plan.has(TierPlan.Feature.LATE_TIER)));
+        if (plan.has(TierPlan.Feature.TRANSACTIONS)) {
+            addController(replicas);
+        }
+    }
+
     void addScheduleStream(int replicas) {
         List<DesiredObject> wishes =
                 List.of(
@@ -337,7 +351,12 @@ final class Founding {
 
     private static NodeProfile profile(NodeId node) {
         NodeVersions versions = new NodeVersions("simulated", FeatureLevel.NEWEST, 1);
-        return new NodeProfile("node" + node + ":7400", "", "", new TreeMap<>(), versions);
+        return new NodeProfile(
+                "node" + node + ":7400",
+                "",
+                "",
+                new TreeMap<>(Map.of(NodeProfile.TIER, "true")),
+                versions);
     }
 
     /** The command that registers the node which will get this id. */

@@ -31,14 +31,17 @@ public enum Load {
     /** Nodes stay away or die under the plain load, and the cluster heals itself. */
     HEAL,
     /** The plain load comes and goes, so that partitions become dormant. */
-    DORMANT;
+    DORMANT,
+    /** Old records move to a bucket. Each seed draws a {@link TierPlan}. */
+    TIER;
 
     public boolean hasPlain() {
         return this != MIRROR
                 && this != WORKFLOWS
                 && this != SCHEDULES
                 && this != LEDGER
-                && this != DISASTERS;
+                && this != DISASTERS
+                && this != TIER;
     }
 
     public boolean hasKafka() {

@@ -64,6 +64,7 @@ public final class SimController {
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
     private final Set<Term> everEstablished = new HashSet<>();
+    private Runnable watcher = () -> {};
     private ControllerView view;
     private MetadataState state;
     private int registered;
@@ -85,10 +86,14 @@ public final class SimController {
         this.offsets = dense ? OffsetKind.DENSE : null;
         var founding = new Founding(nodes, level, offsets);
         this.plan = plan;
-        this.dormantAfter = Duration.ofMillis(load == Load.DORMANT ? 250 : 0);
+        boolean rests =
+                load == Load.DORMANT
+                        || (plan instanceof TierPlan tier && tier.has(TierPlan.Feature.DORMANCY));
+        this.dormantAfter = Duration.ofMillis(rests ? 250 : 0);
         switch (plan) {
             case null -> founding.addPlain(replicas);
             case SchedulePlan _ -> founding.addScheduleStream(replicas);
+            case TierPlan tier -> founding.addTiered(replicas, tier);
             case MirrorPlan mirror -> founding.addMirrors(replicas, mirror);
             case WorkflowPlan workflow -> founding.addWorkflowStreams(replicas, workflow);
         }
@@ -120,6 +125,7 @@ public final class SimController {
         Trace.print(state.version(), "controller", () -> command + " -> " + transition.outcome());
         if (!transition.changes().isEmpty()) {
             view = changed(transition.events());
+            watcher.run();
         }
         if (transition.outcome() instanceof MetadataOutcome.EstablishedReported report
                 && command instanceof MetadataCommand.ReportEstablished asked) {
@@ -130,6 +136,11 @@ public final class SimController {
             }
         }
         return transition.outcome();
+    }
+
+    /** Sets an action that follows each change of the state. */
+    public void watch(Runnable action) {
+        watcher = action;
     }
 
     private ControllerView changed(List<MetadataEvent> events) {
@@ -239,8 +250,9 @@ public final class SimController {
 
     /** Whether the control group is a partition of a compacted stream. */
     public boolean isCompacted(long group) {
-        ControlGroup found = now(group);
-        return found.kind() == ControlGroupKind.SPC
+        ControlGroup found = state.controlGroup(new ControlGroupId(group));
+        return found != null
+                && found.kind() == ControlGroupKind.SPC
                 && Objects.requireNonNull(state.stream(found.stream()))
                         .spec()
                         .retention()

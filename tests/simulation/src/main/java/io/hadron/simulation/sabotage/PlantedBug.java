@@ -258,7 +258,19 @@ public enum PlantedBug {
     /** A node that returns is removed all the same. */
     HEAL_IGNORES_RETURN("H7"),
     /** A replica whose log reaches beyond the mark of a vacant partition does not wake it. */
-    DORMANT_MARK_IS_TRUSTED("D2");
+    DORMANT_MARK_IS_TRUSTED("D2"),
+    /** An upload is confirmed and read back from the node's memory, before the bucket has it. */
+    TIER_UPLOAD_CONFIRMED_EARLY("TS1"),
+    /** A leader with a full disk trims records that are not uploaded yet. */
+    TIER_FULL_DISK_TRIMS_ALL("TS1"),
+    /** A pack is deleted because the answer to its commit was lost. */
+    TIER_CLEANS_UP_FAILED_COMMIT("TS2"),
+    /** A reader is told that the offsets of a missing pack are out of range. */
+    TIER_DAMAGE_IS_DELETION("TS3"),
+    /** A group goes on at the first offset on the leader's disk. */
+    TIER_GROUP_SKIPS_TO_DISK("TS3"),
+    /** The local retention deletes records for good. */
+    TIER_LOCAL_TIME_DELETES("TS3");
 
     private final String promises;
 
@@ -291,6 +303,7 @@ public enum PlantedBug {
                 && !needsKafka()
                 && !needsHealing()
                 && !needsDormancy()
+                && !needsTier()
                 && !needsWorkflows()
                 && !needsLedger()
                 && !needsSchedules()
@@ -315,6 +328,10 @@ public enum PlantedBug {
 
     public boolean needsDormancy() {
         return name().startsWith("DORMANT_");
+    }
+
+    public boolean needsTier() {
+        return name().startsWith("TIER_");
     }
 
     public boolean needsHealing() {

@@ -64,17 +64,18 @@ public record TermSabotage(PlantedBug bug, NodeId self) {
             default -> {}
         }
         return new ControlGroup(
-                group.id(),
-                group.kind(),
-                group.stream(),
-                group.partition(),
-                group.replicas(),
-                leader,
-                group.term(),
-                group.establishedTerm(),
-                base,
-                group.learners(),
-                group.caughtUp(),
-                group.leaving());
+                        group.id(),
+                        group.kind(),
+                        group.stream(),
+                        group.partition(),
+                        group.replicas(),
+                        leader,
+                        group.term(),
+                        group.establishedTerm(),
+                        base,
+                        group.learners(),
+                        group.caughtUp(),
+                        group.leaving())
+                .withTier(group.tier());
     }
 }

@@ -1,0 +1,24 @@
+package io.hadron.simulation;
+
+import io.hadron.simulation.world.TierSituation;
+import java.util.List;
+
+/** The runs whose old records move to a bucket. */
+class TierSimulationTest extends SimulatedMode {
+    private static final int QUICK_SEEDS = 5;
+    private static final int SEEDS = 100;
+
+    TierSimulationTest() {
+        super("tiered storage", SimulationOptions.seed(1).withTier(), QUICK_SEEDS, SEEDS);
+    }
+
+    @Override
+    List<Goals> goals() {
+        return List.of(Goals.situations(TierSituation.values()));
+    }
+
+    @Override
+    List<Integer> pinned() {
+        return List.of(1);
+    }
+}
