@@ -134,6 +134,11 @@ public final class Broker {
         return ending.contains(group) || partitions.hasGivenUp(group);
     }
 
+    /** Whether all submitted writes are durable. */
+    public boolean isWritten() {
+        return store.isIdle();
+    }
+
     /** Runs an action in a turn of the shard. */
     public void inTurn(Runnable action) {
         shard.execute(action);

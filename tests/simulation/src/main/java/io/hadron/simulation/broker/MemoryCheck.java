@@ -2,7 +2,6 @@ package io.hadron.simulation.broker;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.tier.NodeTier;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.replication.Backlog;
 import io.hadron.simulation.controller.SimGroup;
@@ -64,17 +63,23 @@ public record MemoryCheck(Broker broker, List<SimGroup> groups) {
         return left;
     }
 
-    /** Empties the caches in the next turn, and names the buffers that are in use now. */
-    public static List<String> heldBuffers(Broker broker) {
-        NodeTier tier = Objects.requireNonNull(broker.partitions().tier());
-        broker.inTurn(() -> {
-            broker.shard().tails().clear();
-            tier.reads().clear();
-        });
-        long live = broker.buffers().live();
-        return live == 0
-                ? List.of()
-                : List.of("V3: node " + broker.node() + " holds " + live + " buffers");
+    /**
+     * Closes the drivers as a node that stops does, and checks after a delay that all buffers are
+     * free.
+     */
+    public static void closeAndCheck(Broker broker, int delayMs) {
+        broker.director().close();
+        Objects.requireNonNull(broker.partitions().tier()).close();
+        broker.life()
+                .after(
+                        delayMs,
+                        () ->
+                                broker.audit()
+                                        .holds(
+                                                "the closed node " + broker.node(),
+                                                "buffers",
+                                                broker.buffers().live(),
+                                                0));
     }
 
     private void add(List<String> left, String what, long held) {

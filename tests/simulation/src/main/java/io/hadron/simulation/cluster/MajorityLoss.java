@@ -7,6 +7,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.TermIndex;
 import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.controller.TierPlan;
 import io.hadron.simulation.sabotage.StoredKey;
 import io.hadron.simulation.world.Crash;
 import io.hadron.storage.BatchFrame;
@@ -59,7 +60,11 @@ public record MajorityLoss(RunScene scene, long partition, long consumers) {
         ControlGroup before = known(partition);
         NodeId survivor = before.leader();
         List<StoreOp> cuts = new ArrayList<>(List.of(cut(partition), cut(consumers)));
-        if (scene.dice.chance(0.7)) {
+        // A table with outcomes of transactions cannot pass for an older one.
+        boolean hasOutcomes =
+                scene.controller().plan() instanceof TierPlan plan
+                        && plan.has(TierPlan.Feature.TRANSACTIONS);
+        if (!hasOutcomes && scene.dice.chance(0.7)) {
             // Otherwise the tables are ahead of the log, as in a replica that was being copied.
             cuts.add(
                     new StoreOp.PutState(

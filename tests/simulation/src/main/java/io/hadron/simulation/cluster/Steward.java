@@ -207,7 +207,7 @@ public final class Steward {
 
     /** Requests a replica change. Ignored if the family already has one in progress. */
     void wish(Change change) {
-        if (changes.stream().noneMatch(c -> c.family().equals(change.family()))) {
+        if (changes.stream().noneMatch(c -> c.family().contains(change.family().getFirst()))) {
             changes.add(change);
         }
     }
@@ -283,7 +283,7 @@ public final class Steward {
         for (NodeId learner : controller().group(group).learners().members()) {
             boolean wanted =
                     changes.stream()
-                            .anyMatch(c -> c.family().equals(family) && c.add().contains(learner));
+                            .anyMatch(c -> c.family().contains(group) && c.add().contains(learner));
             if (!wanted) {
                 controller().removeLearner(group, learner);
             }

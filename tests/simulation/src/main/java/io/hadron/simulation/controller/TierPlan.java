@@ -29,7 +29,7 @@ public record TierPlan(Set<Feature> features, int totalMs, int packBytes) implem
 
     public enum Feature {
         TRANSACTIONS(0.3),
-        GROUP(0.2),
+        GROUP(0.1),
         /** A group is created when its first messages may have left the disks. */
         LATE_GROUP(0.4),
         TRIMS(0.35),
@@ -40,7 +40,7 @@ public record TierPlan(Set<Feature> features, int totalMs, int packBytes) implem
         /** The stream is deleted, and another one gets its name. */
         DELETION(0.08),
         DORMANCY(0.2),
-        FORCED_RECOVERY(0.15),
+        FORCED_RECOVERY(0.25),
         /** The log gets more terms than it would remember below its low mark without a tier. */
         MANY_TERMS(0.005),
         OUTAGES(0.4),

@@ -99,7 +99,7 @@ final class TierGroup extends TierClient {
                             .setVerdict(nacks ? Verdict.NACK : Verdict.ACK)
                             .setDelayMs(nacks ? scene.dice.between(1, 1_500) : 0);
             for (DeliveredRange range : push.getRangesList()) {
-                settlement.addRanges(range.getFirst()).addRanges(range.getCount());
+
                 for (long at = range.getFirst(); at < range.getFirst() + range.getCount(); at++) {
                     checker.log.shown(
                             name.toString(),
@@ -128,7 +128,7 @@ final class TierGroup extends TierClient {
     }
 
     GroupStatus.@Nullable Progress progress() {
-        Broker leader = scene.cluster.leader(checker.partition);
+        Broker leader = checker.group() == null ? null : scene.cluster.leader(checker.partition);
         ConsumerController consumers =
                 leader == null ? null : leader.partitions().consumersOf(checker.partition);
         GroupStatus status =

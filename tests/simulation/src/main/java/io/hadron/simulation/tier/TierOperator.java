@@ -5,6 +5,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.simulation.broker.Broker;
@@ -40,7 +41,7 @@ final class TierOperator {
         once(Feature.DELETION, faultyMs, this::delete);
         once(
                 Feature.FORCED_RECOVERY,
-                faultyMs,
+                faultyMs / 2 + 1,
                 () -> scene.repeat(200, () -> isActive() && !recovered, () -> recover(reader)));
         if (plan.has(Feature.SWITCHES)) {
             scene.repeat(1_800, this::isActive, () -> setLocal(!isTiered()));
@@ -125,6 +126,13 @@ final class TierOperator {
                         checker.partition,
                         scene.controlGroup(ControlGroupKind.SCC, TierPlan.STREAM));
         if (!loss.isPossible()) {
+            return;
+        }
+        NodeId survivor = scene.controller().group(checker.partition).leader();
+        boolean mayLoseUploaded =
+                scene.cluster.written(survivor).bounds(checker.partition).lowMark()
+                        < checker.tierEnd();
+        if (!mayLoseUploaded && scene.dice.chance(0.9)) {
             return;
         }
         recovered = true;

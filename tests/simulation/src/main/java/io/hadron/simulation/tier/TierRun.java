@@ -1,5 +1,6 @@
 package io.hadron.simulation.tier;
 
+import io.hadron.control.stream.PartitionTier;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.planner.TransactionStream;
@@ -20,6 +21,7 @@ import io.hadron.simulation.world.SimBucket;
 import io.hadron.simulation.world.TierSituation;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A run whose stream moves its old records to a bucket that fails. */
@@ -38,6 +40,8 @@ public final class TierRun implements RunPart {
     }
 
     private static final int TICK_MS = 50;
+    private static final int STUCK_MS = 59_990;
+    private static final int CLOSING_MS = 50;
     private static final int MANY_ORIGINS = 135;
 
     private final RunScene scene;
@@ -49,7 +53,9 @@ public final class TierRun implements RunPart {
     private final TierOperator operator;
     private Phase phase = Phase.FAULTS;
     private boolean lull;
+    private boolean closed;
     private int receipts;
+    private String status = "no status";
 
     public TierRun(
             RunScene scene, Surroundings around, TierPlan plan, Mixture mixture, int faultyMs) {
@@ -67,7 +73,7 @@ public final class TierRun implements RunPart {
                         new Orders(),
                         new SimOrderClient.Targets(checker.partition, null, transactions));
         planFaults(scene.dice);
-        scene.repeat(2 * TICK_MS, () -> true, this::tick);
+        scene.repeat(2 * TICK_MS, () -> !closed, this::tick);
     }
 
     private void planFaults(Dice dice) {
@@ -180,6 +186,7 @@ public final class TierRun implements RunPart {
         scene.heal();
         bucket.heal();
         writer.behave();
+        scene.scheduler.after(STUCK_MS, this::askStatus);
         receipts = writer.receipts();
         nextPhase();
     }
@@ -187,11 +194,9 @@ public final class TierRun implements RunPart {
     @Override
     public List<String> unfinished() {
         if (phase == Phase.DONE) {
-            return scene.cluster.nodes().stream()
-                    .map(scene.cluster::process)
-                    .filter(Objects::nonNull)
-                    .flatMap(broker -> MemoryCheck.heldBuffers(broker).stream())
-                    .toList();
+            return processes().anyMatch(broker -> broker.life().isPaused() || !broker.isWritten())
+                    ? List.of("a node is busy")
+                    : List.of();
         }
         return List.of(
                 "the run is still %s: the records end at %d, the reader is at %d, the tier has %d to %d"
@@ -202,7 +207,17 @@ public final class TierRun implements RunPart {
                                 checker.first(),
                                 checker.tierEnd()),
                 plan.toString(),
+                status + " " + operator.groups.stream().map(TierGroup::progress).toList(),
                 "garbage: " + checker.garbage());
+    }
+
+    /** Asks only when the run is stuck, since the question may start a check. */
+    private void askStatus() {
+        StreamController partition = contact();
+        PartitionTier tier = partition == null ? null : partition.tier();
+        if (partition != null && tier != null) {
+            partition.shard().execute(() -> status = tier.status().toString());
+        }
     }
 
     @Override
@@ -216,5 +231,20 @@ public final class TierRun implements RunPart {
                 && plan.has(Feature.MANY_TERMS)) {
             scene.reached(TierSituation.MANY_ORIGINS_IN_TIER);
         }
+        closed = true;
+        runFor(CLOSING_MS);
+        processes().forEach(broker -> MemoryCheck.closeAndCheck(broker, CLOSING_MS));
+        runFor(CLOSING_MS);
+    }
+
+    private void runFor(int durationMs) {
+        long until = scene.scheduler.now() + durationMs;
+        while (scene.scheduler.runNext(until)) {
+            // Each call runs one event.
+        }
+    }
+
+    private Stream<Broker> processes() {
+        return scene.cluster.nodes().stream().map(scene.cluster::process).filter(Objects::nonNull);
     }
 }

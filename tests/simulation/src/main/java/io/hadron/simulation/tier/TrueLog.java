@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -36,6 +37,9 @@ final class TrueLog {
     /** The end of the tier at a forced recovery. The records below it keep their outcomes. */
     private long savedEnd;
 
+    /** The survivor may still know the outcome of these records, although their marker is lost. */
+    private Set<Long> committedBeforeLoss = Set.of();
+
     TrueLog(RunScene scene) {
         this.scene = scene;
     }
@@ -57,6 +61,7 @@ final class TrueLog {
     /** Accepts a forced recovery, which loses the records that neither the log nor the tier has. */
     void lost(long logEnd, long tierEnd) {
         savedEnd = tierEnd;
+        committedBeforeLoss = published.visible().headMap(logEnd).keySet();
         written.tailMap(Math.max(logEnd, tierEnd)).clear();
         shownTo.tailMap(tierEnd).clear();
         omitted.tailMap(tierEnd).clear();
@@ -122,7 +127,7 @@ final class TrueLog {
             }
         });
         shownTo.forEach((offset, who) -> {
-            if (!isVisible(offset)) {
+            if (!isVisible(offset) && !committedBeforeLoss.contains(offset)) {
                 scene.broken(Rule.TB_ISOLATION, who + " has the rolled-back offset " + offset);
             }
         });
