@@ -2,6 +2,7 @@ package io.hadron.simulation;
 
 import io.hadron.simulation.world.TierSituation;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** The runs whose old records move to a bucket. */
 class TierSimulationTest extends SimulatedMode {
@@ -20,5 +21,29 @@ class TierSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(1);
+    }
+
+    @Test
+    void aDamagedFirstReadOfTheIdentityIsNotCommitted() {
+        playSeed(60);
+    }
+
+    @Test
+    void aSeekByTimeFindsCommittedRecordsThatTheLeadersDiskLacks() {
+        playSeed(362);
+    }
+
+    @Test
+    void aReadThatOutlivesItsTermDoesNotCallTieredRecordsDeleted() {
+        playSeed(344);
+    }
+
+    @Test
+    void aTombstoneDoesNotWaitForARemovedNode() {
+        playSeed(549);
+    }
+
+    private static void playSeed(long seed) {
+        play(SimulationOptions.seed(seed).withTier().withOffsets(null));
     }
 }

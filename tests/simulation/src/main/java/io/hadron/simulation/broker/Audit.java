@@ -187,6 +187,9 @@ public final class Audit {
 
     /** Checks a new committed end. Only a leader may advance it; followers must agree with it. */
     void committed(ReplicaLog log, NodeId node, long end) {
+        if (controller.isDeleted(log.group())) {
+            return; // the replicas that have acknowledged may have purged their logs
+        }
         Committed known = committed.computeIfAbsent(log.group(), group -> new Committed());
         if (end > known.end) {
             if (!log.isServing()) {

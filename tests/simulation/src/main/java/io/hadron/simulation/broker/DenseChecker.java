@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -36,10 +37,7 @@ final class DenseChecker {
 
     /** Takes each batch of each log at its first commit. */
     void committed(ControlGroup group, ByteBuffer bytes) {
-        var stream = controller.state().stream(group.stream());
-        if (stream == null) {
-            return; // the leader has not heard of the deletion yet
-        }
+        var stream = Objects.requireNonNull(controller.state().stream(group.stream()));
         StreamSpec spec = stream.spec();
         if (group.kind() != ControlGroupKind.SPC || !spec.isDense()) {
             return;

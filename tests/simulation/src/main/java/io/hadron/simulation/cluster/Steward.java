@@ -114,7 +114,7 @@ public final class Steward {
             balance();
         }
         if (!balances) {
-            changes.removeIf(change -> isDeleted(change.family().getFirst()));
+            changes.removeIf(change -> controller().isDeleted(change.family().getFirst()));
             List.copyOf(changes).forEach(this::advance);
             families().forEach(this::dismissLearners);
         }
@@ -212,10 +212,6 @@ public final class Steward {
         }
     }
 
-    private boolean isDeleted(long group) {
-        return !controller().latest().groups().containsKey(group);
-    }
-
     void cancelWishes() {
         changes.clear();
     }
@@ -268,7 +264,7 @@ public final class Steward {
 
     /** Starts another term while the one with the new replica set may not be established yet. */
     private void interrupt(long group) {
-        if (isDeleted(group)) {
+        if (controller().isDeleted(group)) {
             return;
         }
         GroupView view = controller().group(group);

@@ -177,6 +177,11 @@ public final class SimController {
         return latest().group(group);
     }
 
+    /** Whether the control group has left the metadata with its stream. */
+    public boolean isDeleted(long group) {
+        return !view.groups().containsKey(group);
+    }
+
     public ControllerView latest() {
         return view;
     }
@@ -250,9 +255,8 @@ public final class SimController {
 
     /** Whether the control group is a partition of a compacted stream. */
     public boolean isCompacted(long group) {
-        ControlGroup found = state.controlGroup(new ControlGroupId(group));
-        return found != null
-                && found.kind() == ControlGroupKind.SPC
+        ControlGroup found = now(group);
+        return found.kind() == ControlGroupKind.SPC
                 && Objects.requireNonNull(state.stream(found.stream()))
                         .spec()
                         .retention()

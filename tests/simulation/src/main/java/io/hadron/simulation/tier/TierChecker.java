@@ -61,7 +61,7 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
         this.plan = plan;
         this.skewMs = skewMs;
         this.partition = scene.partition(TierPlan.STREAM);
-        this.log = new TrueLog(scene);
+        this.log = new TrueLog(scene, partition);
         this.bucket = scene.cluster.bucket();
         bucket.watch(this);
         scene.cluster.audit().watchLogs(this);
@@ -92,7 +92,10 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
             long keptFrom = Life.EPOCH_MS + scene.scheduler.now() + skewMs - plan.totalMs();
             expired =
                     log.firstSince(Math.max(expired, requested), keptFrom)
-                            .orElse(Math.max(expired, scene.end(partition)));
+                            .orElse(
+                                    group() == null
+                                            ? Long.MAX_VALUE
+                                            : Math.max(expired, scene.end(partition)));
         }
         return Math.max(requested, expired);
     }

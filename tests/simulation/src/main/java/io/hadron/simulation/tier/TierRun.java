@@ -208,7 +208,10 @@ public final class TierRun implements RunPart {
                                 checker.tierEnd()),
                 plan.toString(),
                 status + " " + operator.groups.stream().map(TierGroup::progress).toList(),
-                "garbage: " + checker.garbage());
+                "garbage: "
+                        + checker.garbage()
+                        + ", "
+                        + List.copyOf(scene.controller().state().tombstones()));
     }
 
     /** Asks only when the run is stuck, since the question may start a check. */

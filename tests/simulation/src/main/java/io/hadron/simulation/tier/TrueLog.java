@@ -24,6 +24,7 @@ final class TrueLog {
     record Written(Fetched record, long origin, long timeMs) {}
 
     private final RunScene scene;
+    private final long partition;
     private final SimRecords codec = new SimRecords();
     private final List<ByteBuffer> batches = new ArrayList<>();
     private final NavigableMap<Long, Written> written = new TreeMap<>();
@@ -40,7 +41,8 @@ final class TrueLog {
     /** The survivor may still know the outcome of these records, although their marker is lost. */
     private Set<Long> committedBeforeLoss = Set.of();
 
-    TrueLog(RunScene scene) {
+    TrueLog(RunScene scene, long partition) {
+        this.partition = partition;
         this.scene = scene;
     }
 
@@ -102,6 +104,9 @@ final class TrueLog {
 
     void shown(String who, Fetched record, long origin) {
         Written truth = written.get(record.offset());
+        if (truth == null && scene.controller().isDeleted(partition)) {
+            return; // the audit follows no commits after the deletion
+        }
         if (truth == null || !truth.record.equals(record) || truth.origin != origin) {
             scene.broken(
                     Rule.P2_AGREEMENT,
