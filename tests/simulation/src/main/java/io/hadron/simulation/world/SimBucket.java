@@ -233,7 +233,11 @@ public final class SimBucket {
                 return effect.get();
             } else if (late != null && dice.chance(0.4)) {
                 watcher.met(late);
-                after(dice.between(100, 1_500), effect::get);
+                after(
+                        dice.between(100, 1_500),
+                        () -> {
+                            Answer<T> _ = effect.get();
+                        });
             } else if (dice.chance(0.5)) {
                 watcher.met(TierSituation.BUCKET_ANSWER_LOST);
                 Answer<T> _ = effect.get();
