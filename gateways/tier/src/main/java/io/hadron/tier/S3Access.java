@@ -77,6 +77,13 @@ final class S3Access implements StoreAccess {
         return store;
     }
 
+    private String settings() {
+        return " (tier.url is "
+                + config.url()
+                + (config.endpoint().isEmpty() ? "" : ", tier.endpoint is " + config.endpoint())
+                + (hasFolder() ? ")" : ", tier.credentials is not set)");
+    }
+
     private boolean hasFolder() {
         return !config.credentials().toString().isEmpty();
     }
@@ -130,10 +137,8 @@ final class S3Access implements StoreAccess {
     @Override
     public String explain(String message) {
         String text =
-                message.replace("--endpoint", "tier.endpoint")
-                        .replace("check the endpoint", "check tier.endpoint")
-                        .replace("check its name", "check tier.url")
-                        .replace("AWS_REGION", "tier.region");
+                message.replace("--endpoint", "tier.endpoint").replace("AWS_REGION", "tier.region")
+                        + settings();
         for (String name : List.of(SECRET_KEY, SESSION_TOKEN)) {
             String secret = variables.getOrDefault(name, "").strip();
             if (secret.length() >= SHORTEST_HIDDEN) {
@@ -141,7 +146,7 @@ final class S3Access implements StoreAccess {
             }
         }
         if (!hasFolder()) {
-            return text.replace("S3 needs ", "S3 needs tier.credentials, or ");
+            return text;
         }
         return text.replace("the AWS_ variables", "tier.credentials")
                 .replace(ACCESS_KEY, "access-key in tier.credentials")

@@ -88,7 +88,8 @@ class S3AnswersTest {
     @Test
     void aBrokenAnswerIsNeitherAMissingNorAShortFile() {
         assertThat(problem(e -> answer(e, 404, "<html>no route</html>"))).contains("HTTP 404");
-        assertThat(problem(e -> answer(e, 200, "<html>sign in</html>"))).contains("tier.endpoint");
+        assertThat(problem(e -> answer(e, 200, "<html>sign in</html>")))
+                .contains("check the endpoint", "tier.endpoint is " + endpoint);
         assertThat(problem(e -> range(e, "bytes 0-8/9"))).contains("ends early");
         assertThat(problem(e -> range(e, "bytes 1-4/5"))).contains("Range");
     }
