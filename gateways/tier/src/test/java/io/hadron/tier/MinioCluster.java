@@ -86,7 +86,8 @@ final class MinioCluster extends InProcessBroker implements Call {
             ports.forEach(
                     (port, number) -> command.set("HADRON_" + port + "_PORT", number.toString()));
             process = command.start(name);
-            process.awaitReady(PATIENCE);
+            // A node that starts beside a publisher at full speed gets little of two processors.
+            process.awaitReady(PATIENCE.multipliedBy(3));
         }
 
         void kill() throws InterruptedException {
