@@ -1,6 +1,5 @@
 package io.hadron.control.tier;
 
-import io.hadron.core.model.ControlGroup;
 import io.hadron.core.tier.AdoptedRow;
 import io.hadron.core.tier.PackDamage;
 import io.hadron.core.tier.PackName;
@@ -31,14 +30,6 @@ public final class TierAdoption {
         this.bucket = bucket;
         this.identity = identity;
         this.reads = reads;
-    }
-
-    /** Whether the log has trimmed records that may be in packs which the metadata do not know. */
-    public static boolean isNeeded(ControlGroup group, long lowMark) {
-        TierRow row = group.tier();
-        return row == null
-                ? lowMark > 0 && group.term() > ControlGroup.SKIPPED_TERMS
-                : row.tierEnd() < lowMark;
     }
 
     /**
