@@ -68,7 +68,7 @@ spec:
             matchLabels: {app: hadron}
       containers:
         - name: hadron
-          image: hadron/hadron:1.0.0
+          image: hadron/hadron:1.1.0
           imagePullPolicy: IfNotPresent
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
