@@ -6,7 +6,10 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.LogLoss;
 import io.hadron.proto.batch.GapBatch;
+import io.hadron.proto.wire.Failure;
+import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,7 @@ public final class Losses {
     /** Whether this term has begun at an offset that the tier has given to another batch. */
     private boolean beganInTier;
 
+    private @Nullable TierRecall recall;
     private List<LogLoss> ofReaders = List.of();
 
     Losses(StreamController partition) {
@@ -51,7 +55,7 @@ public final class Losses {
     /** Whether the partition has ever gone on without all its committed records. */
     public boolean any() {
         refresh();
-        return any || beganInTier || endsBelowStart();
+        return any || beganInTier || recall != null || endsBelowStart();
     }
 
     /**
@@ -64,6 +68,21 @@ public final class Losses {
                 tier != null
                         && !log.isMirrorTerm()
                         && log.terms().starts().getLast().offset() < tier.tierEnd();
+        recall =
+                tier == null || log.isMirrorTerm()
+                        ? null
+                        : TierRecall.due(partition, tier, beganInTier);
+    }
+
+    void committed() {
+        if (recall != null) {
+            recall.committed();
+        }
+    }
+
+    /** Returns null unless the leader's tables lack records that the tier has. */
+    @Nullable Failure recallRefusal() {
+        return recall == null || recall.isDone() ? null : recall.refusal();
     }
 
     /**
@@ -78,18 +97,25 @@ public final class Losses {
                     partition.place(),
                     tier.tierEnd());
             ReplicaLog log = partition.log();
-            // No table has to note these offsets, which may be billions: they are never read
+            // No table has to hide these offsets, which may be billions: they are never read
             // locally.
             while (log.endOffset() < tier.tierEnd()) {
                 long base = log.endOffset();
                 long end = Math.min(tier.tierEnd(), base + GapBatch.MOST_OFFSETS);
-                log.append(
-                        new HeapPayload(GapBatch.of(base, end, 0, 0)),
-                        (int) (end - base),
-                        true,
-                        () -> {});
+                ByteBuffer gap = GapBatch.of(base, end, 0, 0);
+                if (recall == null) {
+                    log.append(new HeapPayload(gap), (int) (end - base), true, () -> {});
+                } else {
+                    recall.announceIn(gap);
+                }
             }
             renewTerm(partition.log().term(), tier);
+        }
+        if (recall != null) {
+            recall.announce();
+            if (!beganInTier) {
+                recall.step();
+            }
         }
     }
 
@@ -115,11 +141,15 @@ public final class Losses {
         return ofReaders.isEmpty() ? 0 : ofReaders.getLast().number();
     }
 
-    /** Whether records must wait for a gap, or for the groups and pipelines to lead again. */
+    /**
+     * Whether records must wait for a gap, for the tier, or for the groups and pipelines to lead
+     * again.
+     */
     boolean holdsRecords() {
         PartitionListener readers = partition.watchers().listener();
         return any()
                 && (beganInTier
+                        || (recall != null && !recall.isDone())
                         || endsBelowStart()
                         || partition.transactions().appliedEnd() > partition.log().committedEnd()
                         || (ofReaders() > 0

@@ -75,10 +75,15 @@ final class PartitionEvents implements LogListener {
 
     @Override
     public void committed(long end) {
+        PartitionTier tier = partition.tier();
+        if (tier != null) {
+            tier.beforeCommit();
+        }
         partition.tables().committed(end);
         partition.heap().count();
         if (partition.isServing()) {
             admission.committed(end);
+            partition.losses().committed();
             partition.checkTier();
             partition.watchers().wake();
         }

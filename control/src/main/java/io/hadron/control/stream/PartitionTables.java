@@ -38,6 +38,9 @@ final class PartitionTables {
 
     private @Nullable CopiedTimes times;
 
+    /** Null unless the log has lost records that the tier has. */
+    private @Nullable RecallState recall;
+
     /** Null until it is needed: most streams are not compacted. */
     private volatile @Nullable Compaction compaction;
 
@@ -67,7 +70,8 @@ final class PartitionTables {
             loadIds(state);
             copy = CopyTables.load(log, transactions.intents(), state);
             times = CopiedTimes.load(partition, state);
-            producers.load(state, machine, transactions, ids, this::followCopy, clock.millis());
+            recall = RecallState.load(state);
+            producers.load(state, machine, transactions, ids, this::follow, clock.millis());
         } catch (InvariantViolation | IllegalArgumentException | HeapOverfilledException e) {
             log.unreadable(e);
         }
@@ -134,7 +138,7 @@ final class PartitionTables {
     }
 
     /** The term tells a copied batch. This node's metadata may be older or newer than the batch. */
-    private void followCopy(BatchView batch) {
+    private void follow(BatchView batch) {
         if (log.terms().kindAt(batch.lastOffset()) == TermKind.MIRROR_MARK) {
             if (copy == null) {
                 copy = new CopyTables(log, transactions.intents());
@@ -144,13 +148,26 @@ final class PartitionTables {
             }
             copy.logged(batch);
             times.logged(batch);
+        } else if (batch.isControl() && batch.nextOffset() > transactions.appliedEnd()) {
+            RecallNote note = RecallNote.in(batch);
+            if (note != null) {
+                if (recall == null) {
+                    recall = new RecallState();
+                }
+                recall.logged(note, batch.nextOffset(), ids, clock.wallMs());
+            }
         }
+    }
+
+    /** Returns how far the last recall from the tier has come in this log. */
+    RecallNote recalled() {
+        return recall == null ? RecallNote.at(0, 0, 0) : recall.newest();
     }
 
     /** Registers a batch that no producer has sent to this replica. */
     void logged(BatchView batch) {
         transactions.logged(batch);
-        followCopy(batch);
+        follow(batch);
         if (ids != null) {
             ids.logged(batch, clock.wallMs());
         }
@@ -164,6 +181,7 @@ final class PartitionTables {
     }
 
     void committed(long end) {
+        boolean recalled = recall != null && recall.committed(end, machine, clock.millis());
         machine.committed(end, clock.millis());
         transactions.committed(end);
         if (copy != null) {
@@ -172,14 +190,16 @@ final class PartitionTables {
         if (times != null) {
             times.committed(end);
         }
-        if (machine.checkpointDue()) {
+        if (recalled || machine.checkpointDue()) {
             expireIds();
             checkpoint();
         }
     }
 
     private void decided(Intent intent) {
-        if (ids != null && transactions.intents().isDropped(intent.from())) {
+        if (ids != null
+                && transactions.intents().isDropped(intent.from())
+                && (recall == null || !recall.covers(intent.from()))) {
             ids.index().remove(intent.from(), intent.to());
         }
         partition.decided(intent);
@@ -188,6 +208,9 @@ final class PartitionTables {
     void cut(long newEnd) {
         machine.cut(newEnd);
         transactions.cut(newEnd);
+        if (recall != null) {
+            recall.cut(newEnd);
+        }
         if (copy != null) {
             copy.cut(newEnd);
         }
@@ -202,6 +225,7 @@ final class PartitionTables {
     void replaced(StoredState state) {
         dropCompaction();
         loadCompaction(null);
+        recall = RecallState.load(state);
         times = CopiedTimes.load(partition, state);
         ProducerState.restore(machine, state, clock.millis());
         transactions =
@@ -236,13 +260,18 @@ final class PartitionTables {
 
     /** The log must be kept from this offset on, because no checkpoint can cover it yet. */
     long neededFrom() {
-        return ids == null && copy == null ? transactions.neededFrom() : transactions.appliedEnd();
+        return ids == null && copy == null && recall == null
+                ? transactions.neededFrom()
+                : transactions.appliedEnd();
     }
 
     void checkpoint() {
         if (machine.hasUnstored() || (ids != null && ids.index().hasUnstored())) {
             producers.store(machine.checkpoint());
             transactions.store();
+            if (recall != null) {
+                recall.store(log);
+            }
             if (copy != null) {
                 copy.store();
             }

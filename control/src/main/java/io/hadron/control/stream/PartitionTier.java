@@ -35,6 +35,9 @@ public final class PartitionTier {
      */
     private TierRow lastRow = RowRules.NONE;
 
+    private long seenTerm = -1;
+    private long committedBeforeTerm;
+
     PartitionTier(StreamController partition, @Nullable NodeTier node, Executor diskReads) {
         this.partition = partition;
         this.node = node;
@@ -137,6 +140,20 @@ public final class PartitionTier {
         return RowRules.paddedEnd(row, partition.log().terms().termAt(row.tierEnd() - 1));
     }
 
+    /** Must precede each commit: the first one of a term takes in whatever has survived. */
+    void beforeCommit() {
+        if (seenTerm != partition.log().term()) {
+            seenTerm = partition.log().term();
+            committedBeforeTerm = partition.transactions().appliedEnd();
+        }
+    }
+
+    /** The end that this replica knew to be committed when the term began. */
+    long committedBeforeTerm() {
+        beforeCommit();
+        return committedBeforeTerm;
+    }
+
     /** The committed end of the packs. */
     public long tierEnd() {
         return row().tierEnd();
@@ -144,7 +161,7 @@ public final class PartitionTier {
 
     /** Whether nothing is under way that needs a leader. */
     boolean isQuiet() {
-        return term == null || term.isIdle();
+        return (term == null || term.isIdle()) && partition.losses().recallRefusal() == null;
     }
 
     /** Never waits, and makes no request. */

@@ -139,7 +139,11 @@ public final class StreamController {
     private void admit(ProduceCall call) {
         if (isServing() && losses.holdsRecords()) {
             call.release().run();
-            call.answer().refused(AppendRefusal.NOT_LEADER, serving.awaitsReaders());
+            Failure recalls = losses.recallRefusal();
+            call.answer()
+                    .refused(
+                            AppendRefusal.NOT_LEADER,
+                            recalls == null ? serving.awaitsReaders() : recalls);
         } else {
             admission.admit(call);
         }

@@ -31,7 +31,7 @@ class TierRecoveryTest extends TieredTrio {
         trio.recover(3);
         assertThat(tier.needsTerm).isTrue();
         assertThatThrownBy(() -> client.publish("early"))
-                .hasMessageContaining("may have lost records");
+                .hasMessageContaining("has lost local records");
         trio.lead(3);
         long next = move("e");
         assertThat(next).isGreaterThan(lost + 2);
@@ -56,7 +56,7 @@ class TierRecoveryTest extends TieredTrio {
         trio.recover(3);
         trio.lead(3);
         assertThat(keys()).containsExactly("a", "b");
-        assertThat(new KafkaOffsets(trio.leader()).highWatermark()).isEqualTo(lost + 1);
+        assertThat(new KafkaOffsets(trio.leader()).highWatermark()).isGreaterThan(lost);
     }
 
     @ParameterizedTest

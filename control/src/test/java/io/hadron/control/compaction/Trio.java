@@ -404,6 +404,8 @@ public final class Trio {
             }
         }
         members = ReplicaSet.of(new NodeId(id));
+        var log = node(id).partition.log();
+        establishedTerm = Math.min(establishedTerm, log.terms().termAt(log.endOffset()));
         established = members;
         lead(id);
     }

@@ -17,7 +17,9 @@ import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
+import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.proto.wire.peer.TxDecision;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes to the leader, and reads any replica. A record is written "key=value", and a tombstone as
- * its key.
+ * its key. In an OutTable stream the key is also the id.
  */
 record TrioClient(Trio trio) {
     long publish(String... records) {
@@ -68,7 +70,7 @@ record TrioClient(Trio trio) {
     private long append(Function<BatchBuilder, ByteBuffer> build, String... records) {
         BatchBuilder builder =
                 new BatchBuilder(new BatchCodec())
-                        .begin(ByteBuffer.allocate(100 + 30 * records.length));
+                        .begin(ByteBuffer.allocate(100 + 50 * records.length));
         for (String record : records) {
             String[] parts = record.split("=", -1);
             assertThat(
@@ -76,7 +78,12 @@ record TrioClient(Trio trio) {
                                     trio.timestampMs,
                                     parts[0].isEmpty() ? null : parts[0].getBytes(UTF_8),
                                     parts.length == 1 ? null : parts[1].getBytes(UTF_8),
-                                    List.of()))
+                                    trio.leader().ids() == null
+                                            ? List.of()
+                                            : List.of(
+                                                    new RecordHeader(
+                                                            ReservedHeaders.ID,
+                                                            parts[0].getBytes(UTF_8)))))
                     .isTrue();
         }
         ByteBuffer bytes = build.apply(builder);

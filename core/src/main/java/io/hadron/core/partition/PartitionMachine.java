@@ -6,6 +6,7 @@ import io.hadron.core.partition.AppendOutcome.Duplicate;
 import io.hadron.core.partition.AppendOutcome.NotAppended;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -297,6 +298,17 @@ public final class PartitionMachine {
         bytesSinceCheckpoint += before - uncommitted.total();
         pending.committed(end, nowMs);
         appliedEnd = Math.max(appliedEnd, end);
+    }
+
+    /**
+     * Replaces what the producer table knows of a committed range of offsets. Producers with later
+     * batches stay as they are.
+     *
+     * @param batches idempotent batches, by their base offsets
+     */
+    public void replaceBatches(
+            long from, long end, SortedMap<Long, BatchInfo> batches, long nowMs) {
+        producers.replace(from, end, batches, nowMs).forEach(pending::changed);
     }
 
     /** Whether the log has grown enough since the last checkpoint to store another one. */

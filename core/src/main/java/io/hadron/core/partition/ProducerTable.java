@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,6 +230,41 @@ final class ProducerTable {
                         : next(known, appended, Math.max(nowMs, known.lastActiveMs()));
         put(record);
         return new Applied(record, known, evicted);
+    }
+
+    /** See {@link PartitionMachine#replaceBatches}. */
+    List<ProducerChange> replace(
+            long from, long end, SortedMap<Long, BatchInfo> found, long nowMs) {
+        var changes = new ArrayList<ProducerChange>();
+        for (ProducerRecord known : snapshot()) {
+            if (known.last().baseOffset() >= from && known.last().baseOffset() < end) {
+                changes.add(cut(known, from));
+            }
+        }
+        found.forEach((offset, batch) -> {
+            ProducerRecord known = producers.get(batch.producerId());
+            if (known == null || known.last().baseOffset() < offset) {
+                Applied applied = append(batch, offset, nowMs);
+                changes.add(new ProducerChange.Put(applied.after()));
+                if (applied.evicted() != null) {
+                    changes.add(new ProducerChange.Drop(applied.evicted().producerId()));
+                }
+            }
+        });
+        return changes;
+    }
+
+    private ProducerChange cut(ProducerRecord known, long from) {
+        List<Batch> kept =
+                known.batches().stream().filter(batch -> batch.baseOffset() < from).toList();
+        if (kept.isEmpty()) {
+            remove(known.producerId());
+            return new ProducerChange.Drop(known.producerId());
+        }
+        var record =
+                new ProducerRecord(known.producerId(), known.epoch(), known.lastActiveMs(), kept);
+        put(record);
+        return new ProducerChange.Put(record);
     }
 
     /** Reverts the latest append of a producer. */

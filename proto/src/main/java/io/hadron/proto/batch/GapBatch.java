@@ -1,6 +1,9 @@
 package io.hadron.proto.batch;
 
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A control batch that takes the offsets of batches that compaction has removed. All its offsets
@@ -9,6 +12,8 @@ import java.nio.ByteBuffer;
 public final class GapBatch {
     /** The most offsets in one gap. */
     public static final int MOST_OFFSETS = 1 << 30;
+
+    private static final String NOTE = "note";
 
     private GapBatch() {}
 
@@ -34,6 +39,27 @@ public final class GapBatch {
             throw new IllegalArgumentException("a gap from " + base + " to " + end);
         }
         ByteBuffer gap = ControlBatch.of(ControlBatch.GAP, value, Math.max(0, timestamp));
+        return placed(gap, base, end, leaderEpoch);
+    }
+
+    /** Returns a gap with a note for the partition's replicas, in a new heap buffer. */
+    public static ByteBuffer withNote(BatchView gap, byte[] note) {
+        byte[] value = Objects.requireNonNull(ControlBatch.valueOf(gap, ControlBatch.GAP)).array();
+        ByteBuffer noting =
+                ControlBatch.of(
+                        ControlBatch.GAP,
+                        value,
+                        gap.maxTimestamp(),
+                        List.of(new RecordHeader(NOTE, note)));
+        return placed(noting, gap.baseOffset(), gap.nextOffset(), gap.leaderEpoch());
+    }
+
+    /** Returns null unless the batch is a gap with a note. */
+    public static @Nullable ByteBuffer noteOf(BatchView batch) {
+        return batch.isControl() && is(batch) ? ControlBatch.headerOf(batch, NOTE) : null;
+    }
+
+    private static ByteBuffer placed(ByteBuffer gap, long base, long end, int leaderEpoch) {
         BatchView.setBaseOffset(gap, 0, base);
         BatchView.setLeaderEpoch(gap, 0, leaderEpoch);
         gap.putInt(RecordBatchLayout.LAST_OFFSET_DELTA, (int) (end - base - 1));

@@ -79,6 +79,32 @@ public final class BatchIds {
         return first == null ? null : new Verdict.Repeated(record, first);
     }
 
+    /**
+     * Adds the ids from an offset on to a list, until it has {@code most} runs. Returns the offset
+     * from which to go on.
+     */
+    public long addRuns(List<IdRun> runs, long baseOffset, long from, boolean integers, int most) {
+        for (int i = (int) Math.max(0, from - baseOffset); i < count; i++) {
+            RecordId id = ids[i];
+            if (id == null) {
+                continue;
+            }
+            IdRun last = integers && !runs.isEmpty() ? runs.getLast() : null;
+            if (last != null
+                    && last.end() == baseOffset + i
+                    && last.first().low() + last.count() == id.low()) {
+                runs.set(
+                        runs.size() - 1,
+                        new IdRun(last.first(), last.offset(), last.count() + 1, 0));
+            } else if (runs.size() < most) {
+                runs.add(new IdRun(id, baseOffset + i, 1, integers ? 0 : timestamps[i]));
+            } else {
+                return baseOffset + i;
+            }
+        }
+        return baseOffset + ids.length;
+    }
+
     /** Registers the batch at the end of the log. */
     public void addTo(IdIndex index, long baseOffset, long nowMs) {
         for (int i = 0; i < count; i++) {
