@@ -182,6 +182,11 @@ public final class PartitionTier {
                 checks.isSettled(localBytes));
     }
 
+    /** Reports damage that a verification has found, until its offset is readable or deleted. */
+    public void noteDamage(long offset, String what) {
+        reads.note(offset, TierProblem.damaged(what));
+    }
+
     private @Nullable TierProblem problem() {
         if (node == null) {
             return holdsTrims() ? TierProblem.unreachable(NO_URL) : null;

@@ -162,7 +162,7 @@ final class TierReads {
         }
     }
 
-    private void note(long offset, @Nullable TierProblem found) {
+    void note(long offset, @Nullable TierProblem found) {
         if (found != null && found.equals(TierProblem.worse(found, problem()))) {
             problem = found;
             problemAt = offset;
