@@ -8,6 +8,8 @@ import io.hadron.control.share.Team;
 import io.hadron.control.tier.NodeTier;
 import io.hadron.control.tier.PackReads;
 import io.hadron.control.tier.TierAnswer;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.core.tier.Extent;
 import io.hadron.core.tier.PackDamage;
 import io.hadron.core.tier.TierProblem;
@@ -124,7 +126,17 @@ final class TierReads {
         }
         return hole.kind() == TierProblem.Kind.DAMAGED
                 ? new ReadResult.Damaged(from, hole.what())
-                : new ReadResult.TierWait(hole.what());
+                : new ReadResult.TierWait(forReaders(hole.what()));
+    }
+
+    /** The store's error may name its address and the files of other teams. */
+    private String forReaders(String error) {
+        MetadataView view = partition.post().metadata();
+        boolean secured =
+                view.nodes().stream()
+                        .anyMatch(node ->
+                                view.access().securityMode(node.id()) == SecurityMode.REQUIRED);
+        return secured ? "it does not answer, or refuses requests" : error;
     }
 
     /**
@@ -138,7 +150,9 @@ final class TierReads {
             then.accept(new ReadResult.Deleted(tier.first()));
         } else if (answer instanceof TierAnswer.Waiting<?> waiting) {
             note(from, found);
-            then.accept(new ReadResult.TierWait(waiting.what()));
+            then.accept(
+                    new ReadResult.TierWait(
+                            waiting.failed() ? forReaders(waiting.what()) : waiting.what()));
         } else {
             PackDamage damage = ((TierAnswer.Damaged<?>) answer).damage();
             if (term == null || Objects.equals(found, problem)) {

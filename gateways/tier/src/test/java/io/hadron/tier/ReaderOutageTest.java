@@ -77,6 +77,7 @@ class ReaderOutageTest {
             assertThat(reader.poll(PATIENCE).valueText()).isEqualTo("old");
             assertThat(reader.poll(PATIENCE).valueText()).isEqualTo("new");
             stream.awaitNotice("goes on");
+            assertThat(stream.notices).noneMatch(text -> text.contains("has an outage"));
         }
     }
 
