@@ -205,6 +205,9 @@ final class TierChecks {
 
     long pendingBytes(long localBytes) {
         TierRow row = tier.row();
+        if (partition.visible().beforeStarts(partition.log().endOffset()) <= row.tierEnd()) {
+            return 0; // term starts alone are not uploaded
+        }
         if (last == null || row.tierEnd() <= partition.log().lowMark()) {
             return localBytes;
         }

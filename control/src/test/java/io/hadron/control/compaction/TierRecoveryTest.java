@@ -80,6 +80,14 @@ class TierRecoveryTest extends TieredTrio {
     }
 
     @Test
+    void aTermStartIsNotPending() {
+        start(TIERED);
+        move("a");
+        trio.lead(2);
+        assertThat(status().pendingBytes()).isZero();
+    }
+
+    @Test
     void aReadThatOutlivesItsTermAndItsRowIsNoSkip() {
         start(TIERED);
         long offset = move("a");
