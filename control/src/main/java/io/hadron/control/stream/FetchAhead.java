@@ -4,6 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,10 @@ public final class FetchAhead {
 
     /**
      * @param memory shared by all connections of the node
+     * @param tierMemory the same for reads from the tier
      */
-    public FetchAhead(ReadMemory memory, Supplier<Team> team) {
-        this.tier = new TierFetches(memory, team);
+    public FetchAhead(ReadMemory memory, Shares tierMemory, Supplier<Team> team) {
+        this.tier = new TierFetches(tierMemory, team);
         this.memory = memory;
     }
 

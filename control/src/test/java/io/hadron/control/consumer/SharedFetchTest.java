@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
 import io.hadron.control.stream.FetchAhead;
 import io.hadron.control.stream.Fetched;
@@ -37,7 +38,7 @@ class SharedFetchTest extends OnePartition {
                     minBytes,
                     maxBytes,
                     times,
-                    new FetchAhead(new ReadMemory(0), () -> Team.UNLIMITED),
+                    new FetchAhead(new ReadMemory(0), new Shares(0), () -> Team.UNLIMITED),
                     0);
         }
 
@@ -92,7 +93,7 @@ class SharedFetchTest extends OnePartition {
     @Test
     void aReaderOfTheDiskIsReadAheadAndMayJumpOrLeave() throws InterruptedException {
         ReadMemory memory = new ReadMemory(5_000);
-        FetchAhead ahead = new FetchAhead(memory, () -> Team.UNLIMITED);
+        FetchAhead ahead = new FetchAhead(memory, new Shares(0), () -> Team.UNLIMITED);
         try (var bench = new PartitionBench(disk, groups, 1, StorageLimits.DEFAULT, 0)) {
             for (int i = 0; i < 30; i++) {
                 append(bench, i);
@@ -127,7 +128,7 @@ class SharedFetchTest extends OnePartition {
                             1,
                             1 << 20,
                             1,
-                            new FetchAhead(new ReadMemory(0), () -> Team.UNLIMITED),
+                            new FetchAhead(new ReadMemory(0), new Shares(0), () -> Team.UNLIMITED),
                             2);
             assertThat(bench.ask(bench.partition.log()::committedEnd)).isEqualTo(1);
 

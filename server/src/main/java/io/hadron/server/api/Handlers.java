@@ -3,6 +3,7 @@ package io.hadron.server.api;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.share.Shares;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.proto.wire.AllocateProducerResponse;
@@ -33,6 +34,9 @@ final class Handlers {
 
     /** At most 1/16 of direct memory holds batches for the next fetches. */
     final ReadMemory aheadMemory;
+
+    /** Another 1/16 holds the batches from the tier that no fetch has taken yet. */
+    final Shares tierMemory;
 
     final TransactionRequests transact;
     final TransactionAnswers transactions;
@@ -79,6 +83,7 @@ final class Handlers {
         this.copies = new CopyRequests(lookup, fresh);
         this.imports = new MirrorImports(lookup, checks);
         this.aheadMemory = new ReadMemory(config.limits().directMemory().bytes() / 16);
+        this.tierMemory = new Shares(config.limits().directMemory().bytes() / 16);
         this.consume = new ConsumeRequests(lookup, fresh, traffic, virtualThreads);
         this.pipelines = new PipelineRequests(lookup, fresh, checks);
         this.instances = new InstanceRequests(pipelines, lookup, checks);

@@ -33,7 +33,7 @@ public final class PartitionReads {
     public PartitionReads(ApiConnection connection) {
         this.connection = connection;
         this.node = connection.api.handlers;
-        this.ahead = new FetchAhead(node.aheadMemory, connection::team);
+        this.ahead = new FetchAhead(node.aheadMemory, node.tierMemory, connection::team);
     }
 
     /**
