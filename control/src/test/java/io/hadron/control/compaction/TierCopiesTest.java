@@ -8,6 +8,7 @@ import io.hadron.control.share.Team;
 import io.hadron.control.stream.CopyWindow;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.control.stream.OffsetQuestion;
+import io.hadron.control.stream.UploadBacklog;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.Lineage;
@@ -109,5 +110,26 @@ class TierCopiesTest extends TieredTrio {
         pass();
         assertThat(old.subList(4, 8))
                 .allMatch(copy -> copy.headers.getLast().getNext() == status().end());
+    }
+
+    @Test
+    void aCopyWaitsOnlyForUploadsThatCanEnd() {
+        start(TIERED);
+        UploadBacklog backlog = new UploadBacklog();
+        tier.bucket.outage = "no route";
+        move("a");
+        assertThat(backlog.obstacle(trio.leader(), false)).isEmpty();
+
+        client.intent(1, "open");
+        for (int i = 0; i < 8; i++) {
+            bulk();
+        }
+        pass();
+        assertThat(backlog.obstacle(trio.leader(), false)).contains("no route");
+
+        tier.bucket.outage = null;
+        pass();
+        assertThat(status().pendingBytes()).isGreaterThan(512 << 10);
+        assertThat(backlog.obstacle(trio.leader(), true)).isEmpty();
     }
 }

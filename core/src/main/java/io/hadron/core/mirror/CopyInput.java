@@ -21,6 +21,9 @@ public sealed interface CopyInput {
     /** The mirror has got its first source, or another one. */
     record SourceChanged() implements CopyInput {}
 
+    /** The copy has to wait for the mirror's uploads to its tier; an empty cause ends the wait. */
+    record Uploads(String cause) implements CopyInput {}
+
     /** An answer to an effect. */
     sealed interface OfAttempt extends CopyInput {
         long attempt();

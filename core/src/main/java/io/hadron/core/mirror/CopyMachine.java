@@ -18,6 +18,12 @@ public final class CopyMachine {
     /** A source pushes once a second, also without records. */
     private static final long CURRENT_MS = 2_500;
 
+    /** A restart on either side leaves a smaller lag. */
+    private static final long FAR_BEHIND_MS = 300_000;
+
+    /** A mirror's age and its lag come from different clocks. */
+    private static final long SAME_TIME_MS = 250;
+
     private static final long SILENCE_MS = 10_000;
     private static final long FIRST_PAUSE_MS = 50;
     private static final long LONGEST_PAUSE_MS = 5_000;
@@ -39,6 +45,12 @@ public final class CopyMachine {
 
     /** Stays over attempts, until the mirror takes a batch or lacks none. */
     private String mirrorProblem = "";
+
+    /** No attempt begins until this is empty. */
+    private String uploadWait = "";
+
+    /** The source's silence up to this time was the mirror's own wish. */
+    private long waitedUntilMs = Long.MIN_VALUE;
 
     private long attempt;
     private long end = -1;
@@ -78,6 +90,7 @@ public final class CopyMachine {
                 newSource = true;
                 yield List.of();
             }
+            case CopyInput.Uploads(String cause) -> uploads(cause, nowMs);
             case CopyInput.Stored stored -> stored(stored);
             case CopyInput.Opened opened -> opened(opened.unproven());
             case CopyInput.Pushed pushed -> pushed(pushed, nowMs);
@@ -104,6 +117,19 @@ public final class CopyMachine {
         }
         if (phase == Phase.WAITING) {
             show(why, text);
+        }
+        return List.of();
+    }
+
+    /** A wait ends the attempt, whose pushes would fill the window of the link's other mirrors. */
+    private List<CopyEffect> uploads(String cause, long nowMs) {
+        if (waitsForUploads()) {
+            uploadWait = cause;
+            waitedUntilMs = nowMs;
+        } else if (isReading() && !cause.isEmpty()) {
+            uploadWait = cause;
+            phase = Phase.WAITING;
+            return List.of(new CopyEffect.Close());
         }
         return List.of();
     }
@@ -228,7 +254,18 @@ public final class CopyMachine {
 
     /** Returns true if only a verdict is missing for the next attempt. */
     public boolean isDue(long nowMs) {
-        return phase == Phase.WAITING && nowMs >= notBeforeMs;
+        return phase == Phase.WAITING && nowMs >= notBeforeMs && !waitsForUploads();
+    }
+
+    public boolean waitsForUploads() {
+        return !uploadWait.isEmpty();
+    }
+
+    /** Whether a mirror of this age is in its first copy, or catches up after a long break. */
+    public boolean isFarBehind(long ageMs, long nowMs) {
+        return state == CopyState.COPYING
+                && end < sourceEnd
+                && nowMs - lag.heldAtMs() >= Math.min(FAR_BEHIND_MS, ageMs - SAME_TIME_MS);
     }
 
     public boolean isRunning(long which) {
@@ -269,8 +306,12 @@ public final class CopyMachine {
                     lostOffsets,
                     mirrorProblem.isEmpty() ? problem : problem + "; " + mirrorProblem);
         }
+        if (waitsForUploads()) {
+            String text = "the mirror waits for its uploads to the tier: " + uploadWait;
+            return new CopyStatus(state, end, sourceEnd, lagMs, lostOffsets, text);
+        }
         long silentMs = nowMs - heardMs;
-        if (silentMs > SILENCE_MS) {
+        if (nowMs - Math.max(heardMs, waitedUntilMs) > SILENCE_MS) {
             String text =
                     mirrorProblem.isEmpty()
                             ? "the source has sent nothing for " + silentMs / 1000 + " s"

@@ -156,4 +156,24 @@ class CopyMachineTest {
         assertThat(pace.windowBytes(64 << 20, 1)).isEqualTo(512 << 10);
         assertThat(new CopyPace(Long.MAX_VALUE).windowBytes(64 << 20, 3)).isEqualTo(16 << 20);
     }
+
+    @Test
+    void aWaitForUploadsIsNoOutageAndOnlyForAMirrorFarBehind() {
+        open(0, 0);
+        machine.step(new Pushed(1, 0, 4, 9), 0);
+        assertThat(machine.isFarBehind(5_000, 0)).isTrue();
+        assertThat(machine.isFarBehind(3_600_000, 60_000)).isFalse();
+        assertThat(machine.isFarBehind(3_600_000, 300_000)).isTrue();
+
+        assertThat(machine.step(new CopyInput.Uploads("slow"), 0))
+                .containsExactly(new CopyEffect.Close());
+        assertThat(machine.step(new Admitted(), 60_000)).isEmpty();
+        assertThat(machine.status(60_000).state()).isEqualTo(CopyState.COPYING);
+        assertThat(machine.status(60_000).problem()).endsWith("slow");
+
+        machine.step(new CopyInput.Uploads(""), 60_000);
+        assertThat(machine.status(60_000))
+                .isEqualTo(new CopyStatus(CopyState.COPYING, 0, 9, 65_000, 0, ""));
+        open(4, 60_000);
+    }
 }

@@ -46,6 +46,7 @@ final class PartitionCopy {
     private final LinkThread thread;
     private Mirror mirror;
     private @Nullable Way way;
+    private @Nullable UploadWait uploadWait;
     private final AtomicLong wholeAtMs;
     private ImportResponse stored = ImportResponse.getDefaultInstance();
     private long sourceStart;
@@ -145,6 +146,15 @@ final class PartitionCopy {
                     NO_BATCHES,
                     end -> step(new CopyInput.Found(end.getEnd(), lostOffsets(end))),
                     _ -> needsEnd = true);
+        }
+    }
+
+    void checkUploads() {
+        if (uploadWait == null && mirror.stream().spec().retention().isTiered()) {
+            uploadWait = new UploadWait();
+        }
+        if (uploadWait != null) {
+            uploadWait.check(this, thread);
         }
     }
 

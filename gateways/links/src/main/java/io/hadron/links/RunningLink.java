@@ -65,6 +65,7 @@ final class RunningLink {
     void tick() {
         long now = LinkThread.nowMs();
         copies.forEach(PartitionCopy::findEnd);
+        copies.forEach(PartitionCopy::checkUploads);
         if (!looking && now - lookedMs >= (anyIsDue() ? pauseMs : LOOK_MS)) {
             look();
         }

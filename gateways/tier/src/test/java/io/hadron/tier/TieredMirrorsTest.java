@@ -119,6 +119,41 @@ class TieredMirrorsTest {
         assertThat(plain.read(back, 5)).hasSize(5);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"hadron", "kafka"})
+    @Tag("slow")
+    void onlyAMirrorThatCatchesUpWaitsForItsUploads(String kind) {
+        String link = "m-paced-" + kind;
+        String large = link + "-large";
+        String other = link + "-other";
+        String url = kind.equals("kafka") ? "kafka://" + cluster.bootstrap() : cluster.url();
+        String mirror = "offsets: dense, retention: {local: {size: 1MiB}}, mirror: {link: %s, %s}";
+        cluster.apply("Stream", large, "offsets: dense");
+        cluster.apply("Stream", other, "offsets: dense");
+        tiered.publish(large, 0, 40, 200_000);
+        cluster.bucket.outage(true);
+        cluster.apply("Link", link, "rate: 1MiB, url: '" + url + "'");
+        String home = kind.equals("kafka") ? "topic: " : "stream: default/";
+        cluster.apply("Stream", large + "-copy", mirror.formatted(link, home + large));
+        cluster.apply("Stream", other + "-copy", mirror.formatted(link, home + other));
+        until(() ->
+                LinkStatus.of(tiered, link).stream()
+                        .anyMatch(row ->
+                                String.valueOf(row.problem())
+                                        .matches(".*waits for its uploads.*outage.*")));
+
+        until(() ->
+                LinkStatus.of(tiered, link).stream()
+                        .allMatch(row -> row.state().equals("copying")));
+        tiered.publish(other, 0, 12, 200_000);
+        until(() -> tiered.local(other + "-copy").end() == 12);
+        assertThat(tiered.local(large + "-copy").end()).isLessThan(40);
+
+        cluster.bucket.heal();
+        cluster.apply("Link", link, "url: '" + url + "'");
+        assertThat(tiered.read(large + "-copy", 40)).hasSize(40);
+    }
+
     @Test
     void aTieredKafkaTopicIsCopiedIntoAClusterWithoutATier() {
         cluster.apply("Stream", "m-kafka", LOCAL + ", offsets: dense");
