@@ -13,6 +13,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Coverage;
 import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -221,6 +222,11 @@ final class CopyRound {
                 } else if (why instanceof HadronException.NotFound) {
                     deleted = true;
                     close();
+                } else if (why.why() == FailureCause.TIER_DAMAGED) {
+                    // The damage may be permanent, and must not end the backups of other teams.
+                    throw Culprits.blame(
+                            copy.stream(),
+                            OperationFailure.failed(why.fault().message(), why.advice()));
                 } else {
                     throw why;
                 }
