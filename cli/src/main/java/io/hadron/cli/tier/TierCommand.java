@@ -2,6 +2,7 @@ package io.hadron.cli.tier;
 
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.table.Column;
@@ -10,6 +11,7 @@ import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
 import io.hadron.operations.tier.TierOverview;
 import io.hadron.operations.tier.TierPartition;
+import io.hadron.operations.tier.TierTrim;
 import io.hadron.operations.tier.TierVerification;
 import io.hadron.operations.tier.TierVerification.Position;
 import io.hadron.operations.tier.TierVerifyResult;
@@ -25,8 +27,8 @@ import picocli.CommandLine.Parameters;
 /** {@code hadron tier}. */
 @Command(
         name = "tier",
-        description = "Show and verify the records in tiered storage.",
-        subcommands = {TierCommand.Status.class, TierCommand.Verify.class})
+        description = "Show, verify and trim the records in tiered storage.",
+        subcommands = {TierCommand.Status.class, TierCommand.Verify.class, TierCommand.Trim.class})
 public final class TierCommand {
 
     private TierCommand() {}
@@ -67,6 +69,41 @@ public final class TierCommand {
                     title,
                     row -> Optional.ofNullable(field.apply(row)).map(text::apply).orElse("-"),
                     true);
+        }
+    }
+
+    @Command(
+            name = "trim",
+            description = {
+                "Delete the oldest tiered records of a partition, to get past a lost pack.",
+                "This includes intact records, and those that consumers have not processed."
+            })
+    static final class Trim extends CliCommand {
+
+        @Parameters(paramLabel = "STREAM", description = "[NAMESPACE/]NAME")
+        private String stream = "";
+
+        @Option(
+                names = "--before",
+                required = true,
+                paramLabel = "PARTITION/OFFSET",
+                description = "The first offset to keep, such as the end that tier verify names.")
+        private String before = "";
+
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not ask for confirmation.")
+        private boolean yes;
+
+        @Override
+        protected int run(Session session) {
+            return session.print(
+                    TierTrim.before(
+                            session,
+                            session.stream(stream),
+                            Position.parse(before),
+                            question -> Confirmation.require(session, yes, question)),
+                    Status.TABLE);
         }
     }
 

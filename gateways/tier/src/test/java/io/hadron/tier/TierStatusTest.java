@@ -73,6 +73,19 @@ class TierStatusTest {
     }
 
     @Test
+    void aCheckTellsEveryLeaderOfItsDamage() throws Exception {
+        fill("unread", 3, 3);
+        awaitTiered("unread");
+        CLUSTER.awaitDormant("unread");
+        MissingPacks packs = new MissingPacks(CLUSTER, "unread");
+        var check = new TierVerification(CLUSTER, "default/unread", new Position(0, 0));
+        assertThat(check.run((_, _, _) -> true).json().ok()).isFalse();
+        until(() -> status("unread").stream().allMatch(row -> row.problem().contains("missing")));
+        packs.putBack();
+        until(() -> status("unread").stream().allMatch(row -> row.problem().isEmpty()));
+    }
+
+    @Test
     void stoppedChecksFailAndTogetherCoverEveryPack() {
         fill("long", 3, 3);
         awaitTiered("long");
@@ -119,6 +132,10 @@ class TierStatusTest {
             // A new term would have moved the end.
             patiently().untilAsserted(() -> assertThat(status("resting")).isEqualTo(before));
             assertThat(CLUSTER.admin().dormantPartitions(resting)).hasSize(3);
+
+            CLUSTER.bucket.heal();
+            var check = new TierVerification(CLUSTER, "default/single", new Position(0, 0));
+            assertThat(check.run((_, _, _) -> true).shortfall()).isEqualTo(FailureKind.UNAVAILABLE);
         } finally {
             CLUSTER.restart(leader);
         }

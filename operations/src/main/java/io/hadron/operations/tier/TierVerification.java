@@ -27,7 +27,7 @@ public final class TierVerification {
             if (!text.matches("[0-9]{1,9}/[0-9]{1,18}")) {
                 throw OperationFailure.usage(
                         Names.quoted(text) + " is not PARTITION/OFFSET",
-                        "pass the position that an unfinished check has printed, such as 2/4711");
+                        "pass a partition and an offset that a check has printed, such as 2/4711");
             }
             String[] parts = text.split("/");
             return new Position(Integer.parseInt(parts[0]), Long.parseLong(parts[1]));
@@ -87,6 +87,14 @@ public final class TierVerification {
                             damaged.size() >= MOST_DAMAGED
                                     ? "the list of damage is full"
                                     : "its time is over");
+                }
+            }
+            for (TierCalls.Partition partition : partitions) {
+                if (partition.local() == null) {
+                    next = new Position(partition.index(), partition.tierEnd());
+                    return report(
+                            "only a leader knows whether the packs reach its disk, and "
+                                    + partition.problem());
                 }
             }
             return report(null);
@@ -177,6 +185,11 @@ public final class TierVerification {
                                         + " is damaged"
                                         + where
                                         + damaged.getFirst().line(),
-                                "put the files back, from a copy or an older version in the bucket, and verify again"));
+                                "put the files back, from a copy or an older version in the bucket, and verify again. If that file is lost, delete it with all earlier records of its partition: hadron tier trim "
+                                        + stream
+                                        + " --before "
+                                        + new Position(
+                                                damaged.getFirst().partition(),
+                                                damaged.getFirst().end())));
     }
 }

@@ -8,6 +8,7 @@ import io.hadron.gateway.route.Route;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.tier.TierOverview;
 import io.hadron.operations.tier.TierPartition;
+import io.hadron.operations.tier.TierTrim;
 import io.hadron.operations.tier.TierVerification;
 import io.hadron.operations.tier.TierVerification.Position;
 import io.hadron.operations.tier.TierVerifyResult;
@@ -23,6 +24,8 @@ final class TierRoutes {
     private static final Param<String> FROM =
             Param.text("from", "PARTITION/OFFSET: the value next of an unfinished check.")
                     .orElse("0/0");
+    private static final Param<String> BEFORE =
+            Param.text("before", "PARTITION/OFFSET: the first offset to keep.").required();
 
     private TierRoutes() {}
 
@@ -36,7 +39,17 @@ final class TierRoutes {
                 Route.post("/tier/verify", "Check the packs of a stream, until the timeout.")
                         .command("tier verify")
                         .params(STREAM, FROM)
-                        .answers(TierVerifyResult.class, TierRoutes::verify));
+                        .answers(TierVerifyResult.class, TierRoutes::verify),
+                Route.post("/tier/trim", "Delete the oldest tiered records of a partition.")
+                        .command("tier trim")
+                        .params(STREAM, BEFORE)
+                        .answersList(TierPartition.class, TierRoutes::trim));
+    }
+
+    private static HttpAnswer<List<TierPartition>> trim(Request request) {
+        Position kept = Position.parse(request.get(BEFORE));
+        return HttpAnswer.report(
+                TierTrim.before(request, fullName(request, STREAM), kept, _ -> {}));
     }
 
     private static HttpAnswer<List<TierPartition>> status(Request request) {

@@ -13,6 +13,7 @@ import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.tier.TierProblem;
 import io.hadron.core.tier.TierRow;
 import io.hadron.core.tier.TierStatus;
+import io.hadron.proto.wire.TierDamagedFile;
 import io.hadron.proto.wire.TierLocalStatus;
 import io.hadron.proto.wire.TierNodeRequest;
 import io.hadron.proto.wire.TierPartitionStatus;
@@ -51,6 +52,9 @@ public record LedTiers(NodeId self, Supplier<MetadataView> metadata, Partitions 
         if (request.getDeletions()) {
             return deletions();
         }
+        if (request.hasDamaged() && request.getGroupsCount() == 1) {
+            note(request.getGroups(0), request.getDamaged());
+        }
         MetadataView view = metadata.get();
         Stream<ControlGroup> groups =
                 request.getGroupsList().stream()
@@ -59,6 +63,20 @@ public record LedTiers(NodeId self, Supplier<MetadataView> metadata, Partitions 
                         .flatMap(
                                 id -> Stream.ofNullable(view.controlGroup(new ControlGroupId(id))));
         return TierStatusResponse.newBuilder().addAllPartitions(read(view, groups)).build();
+    }
+
+    private void note(long group, TierDamagedFile damage) {
+        StreamController partition = partitions.peek(group);
+        if (partition != null) {
+            partition
+                    .shard()
+                    .execute(() -> {
+                        var tier = partition.tier();
+                        if (tier != null) {
+                            tier.noteDamage(damage.getFirst(), damage.getProblem());
+                        }
+                    });
+        }
     }
 
     private TierStatusResponse deletions() {

@@ -44,7 +44,7 @@ public final class TierOperations {
     private TierOperations(NodeParts parts) {
         led = new LedTiers(parts.node().self(), parts.metadata(), parts.lookup().partitions());
         survey = new TierSurvey(led, parts.node().cluster(), parts.fresh());
-        steps = new VerifySteps(parts.lookup().partitions(), parts.fresh());
+        steps = new VerifySteps(parts.lookup().partitions(), parts.fresh(), survey);
     }
 
     private static Needs needs(TierStatusRequest request) {

@@ -8,6 +8,7 @@ import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.TierDamagedFile;
 import io.hadron.proto.wire.TierNodeRequest;
 import io.hadron.proto.wire.TierPartitionStatus;
 import io.hadron.proto.wire.TierStatusRequest;
@@ -137,6 +138,17 @@ record TierSurvey(LedTiers led, ClusterSight cluster, FreshMetadata fresh) {
         return calls.stream()
                 .flatMap(call -> call.join().stream())
                 .collect(Collectors.toMap(TierPartitionStatus::getGroup, row -> row));
+    }
+
+    /** Tells a partition's leader of damage, so that it is a finding before a reader meets it. */
+    void tellLeader(ControlGroup group, long offset, String what) {
+        MetadataView view = led.metadata().get();
+        TierNodeRequest request =
+                TierNodeRequest.newBuilder()
+                        .addGroups(group.id().value())
+                        .setDamaged(TierDamagedFile.newBuilder().setFirst(offset).setProblem(what))
+                        .build();
+        var _ = begin(view.node(Dormancy.contact(view, group)), request);
     }
 
     /** A deleted stream has no leader that could report a trouble with its packs. */

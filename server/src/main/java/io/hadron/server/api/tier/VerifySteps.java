@@ -38,10 +38,12 @@ final class VerifySteps {
     private final Semaphore turns = new Semaphore(MOST_AT_ONCE, true);
     private final Partitions partitions;
     private final FreshMetadata fresh;
+    private final TierSurvey survey;
 
-    VerifySteps(Partitions partitions, FreshMetadata fresh) {
+    VerifySteps(Partitions partitions, FreshMetadata fresh, TierSurvey survey) {
         this.partitions = partitions;
         this.fresh = fresh;
+        this.survey = survey;
     }
 
     TierVerifyResponse take(TierVerifyRequest request) throws RequestFailure, InterruptedException {
@@ -65,9 +67,11 @@ final class VerifySteps {
         if (!checked.damaged().isEmpty()) {
             // Retention may have deleted a pack meanwhile.
             long first = Objects.requireNonNull(partition(fresh.fresh(), request).tier()).first();
-            checked.damaged().stream()
-                    .filter(damage -> damage.to() > first)
-                    .forEach(damage -> step.addDamaged(wire(damage, first)));
+            var kept = checked.damaged().stream().filter(damage -> damage.to() > first).toList();
+            kept.forEach(damage -> step.addDamaged(wire(damage, first)));
+            if (!kept.isEmpty()) {
+                survey.tellLeader(group, step.getDamaged(0).getFirst(), kept.getFirst().what());
+            }
         }
         return step.setNext(checked.next())
                 .setPacks(checked.packs())

@@ -130,6 +130,8 @@ class CommandRoutesTest {
                         "cluster secure --undo",
                         "stream create",
                         "apply",
+                        "tier trim",
+                        "trim",
                         "group delete",
                         "delete",
                         "group delayed",

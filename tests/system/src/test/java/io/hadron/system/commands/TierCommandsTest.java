@@ -117,6 +117,22 @@ class TierCommandsTest {
                                 .doesNotContain("tier-damaged"));
     }
 
+    @Test
+    void theAdviceForALostFileEndsTheDamage() throws Exception {
+        ok("stream create lost --local-time 1s");
+        ok("pub lost one");
+        awaitEmptyDisk("lost");
+        Files.delete(newestPack("lost"));
+        assertThat(http("POST", "/api/v1/tier/verify?stream=lost").body())
+                .contains("POST /api/v1/tier/trim?stream=default/lost&before=0/2");
+
+        String advice = "tier trim default/lost --before 0/2";
+        assertThat(run(advice).err()).contains("--yes");
+        assertThat(run("tier verify lost").err()).contains(advice);
+        assertThat(ok(advice + " --yes").json().at("/0/problem").textValue()).isEmpty();
+        ok("tier verify lost");
+    }
+
     private static void assertDamaged(String file) {
         CliRun check = run("tier verify hurt");
         assertThat(check.code()).as(check.err()).isEqualTo(1);
