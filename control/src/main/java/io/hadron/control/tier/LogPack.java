@@ -14,10 +14,11 @@ import io.hadron.storage.StoreClosedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pack, read from the log twice: for its size and catalog, and for its upload. So it needs no
+ * One pack, read from the log for its size and catalog, and again for its upload. So it needs no
  * disk space and little memory. It has the log's batches unchanged, except that rolled-back ones
  * are gaps. Thread-safe; blocks on the disk.
  */
@@ -44,6 +45,10 @@ public final class LogPack implements TierBucket.Content, AutoCloseable {
     private final TierSettings.Sizes sizes;
     private final BufferPool buffers;
     private final PackBuilder.Built built;
+
+    /** Checks the later readings, of which S3 needs up to three, for far less than SHA-256. */
+    private final long crc;
+
     private @Nullable Reading reading;
     private boolean closed;
 
@@ -59,10 +64,13 @@ public final class LogPack implements TierBucket.Content, AutoCloseable {
         this.buffers = buffers;
         Reading first = new Reading();
         try {
-            while (!first.builder.isFull() && first.at < source.drops.end()) {
+            PackBuilder builder = new PackBuilder(sizes);
+            while (!builder.isFull() && first.at < source.drops.end()) {
                 first.nextBatch();
+                builder.add(first.batch);
             }
-            this.built = finish.apply(first.builder);
+            this.built = finish.apply(builder);
+            this.crc = first.seen.getValue();
         } finally {
             first.release();
         }
@@ -107,7 +115,7 @@ public final class LogPack implements TierBucket.Content, AutoCloseable {
     }
 
     private final class Reading {
-        private final PackBuilder builder = new PackBuilder(sizes);
+        private final CRC32C seen = new CRC32C();
         private final BatchView view = new BatchView();
 
         /**
@@ -139,7 +147,7 @@ public final class LogPack implements TierBucket.Content, AutoCloseable {
             if (ended) {
                 return null;
             }
-            if (!built.matches(builder)) {
+            if (seen.getValue() != crc) {
                 throw new IOException("the local log has changed during the upload");
             }
             ended = true;
@@ -154,7 +162,7 @@ public final class LogPack implements TierBucket.Content, AutoCloseable {
                 view.wrap(batches, batches.position());
                 batches.position(view.position() + view.sizeBytes());
                 batch = uploadedForm();
-                builder.add(batch.duplicate());
+                seen.update(batch.duplicate());
                 at = view.nextOffset();
             } catch (IllegalArgumentException
                     | StoreClosedException

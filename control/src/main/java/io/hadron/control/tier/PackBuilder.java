@@ -38,12 +38,6 @@ public final class PackBuilder {
             return tail.duplicate();
         }
 
-        /** Whether a second pass has seen the same bytes. Ends that pass. */
-        public boolean matches(PackBuilder second) {
-            second.endPiece();
-            return second.pieces.equals(catalog.pieces());
-        }
-
         /** Returns the list for the next pack. */
         public PackList list() {
             return catalog.earlier().plus(ref);

@@ -85,7 +85,7 @@ class PackFormatTest {
     }
 
     @Test
-    void theBuilderRefusesDamageHolesAndADifferentSecondPass() {
+    void theBuilderRefusesDamageAndHoles() {
         PackBuilder first = builderOf(PackRig.batch(1, 0));
         assertThatThrownBy(() -> first.add(partition.batches.get(2L)))
                 .hasMessage("offset 2 instead of 1");
@@ -93,14 +93,6 @@ class PackFormatTest {
                 .hasMessageContaining("fails its checksum");
         assertThatThrownBy(() -> first.finish(1, 1, PackList.EMPTY.plus(newest), 0, new byte[0]))
                 .hasMessageContaining("does not continue");
-        PackBuilder.Built built = first.finish(1, 1, PackList.EMPTY, 0, new byte[0]);
-        assertThat(built.matches(builderOf(PackRig.batch(1, 0)))).isTrue();
-        assertThat(
-                        built.matches(
-                                builderOf(
-                                        PackRig.batch(1, 0)
-                                                .putInt(RecordBatchLayout.LEADER_EPOCH, 9))))
-                .isFalse();
     }
 
     private static PackBuilder builderOf(ByteBuffer batch) {
