@@ -51,7 +51,10 @@ class TierStatusTest {
                         assertThat(status("mine"))
                                 .allMatch(row ->
                                         row.problem().contains(CLUSTER.directory.toString())));
-        assertThat(unsettled("mine")).contains("(and 2 more)", "outage");
+        // The outage can show before the records are older than the local time.
+        patiently()
+                .untilAsserted(
+                        () -> assertThat(unsettled("mine")).contains("(and 2 more)", "outage"));
         until(() -> unreachable().contains("Stream/default/mine"));
 
         try (HadronClient team =
