@@ -118,6 +118,11 @@ final class PartitionParticipant {
     }
 
     void received(TransactionMessage message) {
+        PartitionTier tier = partition.tier();
+        if (tier != null && tier.hasLostOutcomes()) {
+            // A new marker would hide the loss from the next leader. Decisions are repeated.
+            return;
+        }
         if (message.hasKafka()) {
             kafka.received(message.getFrom(), message.getKafka());
             return;

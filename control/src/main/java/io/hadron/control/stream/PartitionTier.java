@@ -137,7 +137,25 @@ public final class PartitionTier {
 
     long paddedEnd() {
         TierRow row = row();
-        return RowRules.paddedEnd(row, partition.log().terms().termAt(row.tierEnd() - 1));
+        return hasLostOutcomes()
+                ? row.tierEnd()
+                : RowRules.paddedEnd(row, partition.log().terms().termAt(row.tierEnd() - 1));
+    }
+
+    /**
+     * Whether the leader's log has lost the marker of an uploaded batch, and the row does not say
+     * so yet. Only the packs know the outcome of such a batch.
+     */
+    boolean hasLostOutcomes() {
+        if (term == null || partition.intents().transactions().isEmpty()) {
+            return false;
+        }
+        TierRow row = row();
+        long from = Math.max(row.first(), row.paddedEnd());
+        return from < row.tierEnd()
+                && partition.transactions().appliedEnd()
+                        >= partition.log().terms().starts().getLast().offset()
+                && !partition.intents().open().subMap(from, row.tierEnd()).isEmpty();
     }
 
     /** Must precede each commit: the first one of a term takes in whatever has survived. */
