@@ -43,6 +43,17 @@ class TierSimulationTest extends SimulatedMode {
         playSeed(549);
     }
 
+    @Test
+    void anUploadedTransactionStaysCommittedWhenARecoveryLosesItsMarker() {
+        playSeed(5998);
+        playSeed(13901);
+    }
+
+    @Test
+    void aPackThatARecoveryLeavesBeyondTheLogIsReportedAsAConflict() {
+        playSeed(11057);
+    }
+
     private static void playSeed(long seed) {
         play(SimulationOptions.seed(seed).withTier().withOffsets(null));
     }

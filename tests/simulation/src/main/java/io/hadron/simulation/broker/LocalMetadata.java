@@ -19,6 +19,7 @@ public final class LocalMetadata {
     private final Dice dice;
     private final TermSabotage terms;
     private int heard;
+    private boolean closed;
     private MetadataView metadata;
 
     LocalMetadata(Broker broker, Broker.Identity identity, int known, Dice dice) {
@@ -63,6 +64,9 @@ public final class LocalMetadata {
 
     /** Receives the controller's decisions up to this one, in order. */
     public void learned(int index) {
+        if (closed) {
+            return;
+        }
         if (index > heard + 1 && dice.chance(0.1)) {
             heard = index;
             metadata = broker.controller().state(index);
@@ -76,6 +80,11 @@ public final class LocalMetadata {
                     .onEvents(
                             terms.heard(metadata), terms.heard(broker.controller().events(heard)));
         }
+    }
+
+    /** Ignores later decisions, since a new term would open a closed replica again. */
+    void close() {
+        closed = true;
     }
 
     private void noticeTerms() {

@@ -68,6 +68,7 @@ public record MemoryCheck(Broker broker, List<SimGroup> groups) {
      * free.
      */
     public static void closeAndCheck(Broker broker, int delayMs) {
+        broker.metadata().close();
         broker.director().close();
         Objects.requireNonNull(broker.partitions().tier()).close();
         broker.life()

@@ -270,13 +270,27 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
         return group != null && group.term() == replica.log().term();
     }
 
-    /** Returns the packs that should have been deleted. */
+    /** Whether a forced recovery has left an uncommitted pack beyond the log's end (rule TS6). */
+    boolean hasPackBeyondLog() {
+        return plan.has(Feature.FORCED_RECOVERY)
+                && bucket.files().keySet().stream()
+                        .anyMatch(name ->
+                                !committed.contains(name) && endOf(name) > scene.end(partition));
+    }
+
+    /**
+     * Returns the packs that should have been deleted. An orphan waits for the row, which stays
+     * behind a start inside a batch, and stands still once tiering has ended.
+     */
     List<String> garbage() {
+        ControlGroup group = group();
+        TierRow row = group == null ? null : group.tier();
+        long rowFirst = row == null ? 0 : row.first();
         return bucket.files().keySet().stream()
                 .filter(name -> endOf(name) >= 0)
                 .filter(name ->
-                        group() == null
-                                || (endOf(name) <= first
+                        group == null
+                                || (endOf(name) <= (committed.contains(name) ? first : rowFirst)
                                         && first > latecomers.getOrDefault(name, -1L)))
                 .toList();
     }

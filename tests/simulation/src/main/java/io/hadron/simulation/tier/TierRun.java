@@ -5,6 +5,8 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.tier.TierProblem;
+import io.hadron.core.tier.TierStatus;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.MemoryCheck;
 import io.hadron.simulation.client.Orders;
@@ -55,7 +57,7 @@ public final class TierRun implements RunPart {
     private boolean lull;
     private boolean closed;
     private int receipts;
-    private String status = "no status";
+    private @Nullable TierStatus status;
 
     public TierRun(
             RunScene scene, Surroundings around, TierPlan plan, Mixture mixture, int faultyMs) {
@@ -166,8 +168,18 @@ public final class TierRun implements RunPart {
                     case SWEEPING ->
                             (plan.totalMs() == 0 || partition.firstOffset() >= end)
                                     && bucket.isIdle()
-                                    && checker.garbage().isEmpty();
+                                    && (checker.garbage().isEmpty() || reportsTrueConflict());
                 };
+    }
+
+    /** Rule TS6 forbids deletions then, but the operator must be told. */
+    private boolean reportsTrueConflict() {
+        if (!checker.hasPackBeyondLog()) {
+            return false;
+        }
+        askStatus();
+        TierProblem problem = status == null ? null : status.problem();
+        return problem != null && problem.kind() == TierProblem.Kind.CONFLICT;
     }
 
     /** Returns the leader or its stand-in, without waking it. */
@@ -219,7 +231,7 @@ public final class TierRun implements RunPart {
         StreamController partition = contact();
         PartitionTier tier = partition == null ? null : partition.tier();
         if (partition != null && tier != null) {
-            partition.shard().execute(() -> status = tier.status().toString());
+            partition.shard().execute(() -> status = tier.status());
         }
     }
 
