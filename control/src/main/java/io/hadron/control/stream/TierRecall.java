@@ -71,6 +71,11 @@ final class TierRecall {
         ReplicaLog log = partition.log();
         RecallNote last = partition.tables().recalled();
         long survived = log.terms().beforeStarts(log.terms().starts().getLast().offset());
+        SortedMap<Long, Intent> open = partition.intents().open();
+        if (partition.ids() != null && !open.isEmpty()) {
+            // If the marker of a batch is lost, only the packs know whether its ids are taken.
+            survived = Math.min(survived, open.firstKey());
+        }
         // Term starts alone may have filled the lost offsets.
         long end = beganInTier ? tier.tierEnd() : tier.paddedEnd();
         if (end <= Math.max(Math.max(survived, last.end()), tier.row().first())) {
@@ -78,12 +83,8 @@ final class TierRecall {
                     ? null
                     : new TierRecall(partition, tier, last.start(), last.next(), last.end());
         }
-        // The packs may differ from batches that were not known to be committed, or to be kept.
+        // The packs may differ from batches that were not known to be committed.
         long from = Math.min(survived, tier.committedBeforeTerm());
-        SortedMap<Long, Intent> open = partition.intents().open();
-        if (partition.ids() != null && !open.isEmpty()) {
-            from = Math.min(from, open.firstKey());
-        }
         return last.isLast()
                 ? new TierRecall(partition, tier, from, from, end)
                 : new TierRecall(

@@ -170,4 +170,25 @@ class TierRecallTest extends TieredTrio {
         move("b");
         assertThat(keys()).containsExactly("a", "c", "b");
     }
+
+    @Test
+    void thePacksDecideOnIdsIfOnlyTheMarkersAreLost() {
+        start(outTable(Dedupe.IdKind.TEXT));
+        long kept = client.intent(1, "a");
+        client.intent(2, "b");
+        // The upload ends before this batch, so the surviving log reaches beyond the tier.
+        client.intent(3, "c");
+        pass();
+        cutOff(3);
+        client.decide(1, List.of(kept));
+        client.decide(2, List.of());
+        pass();
+        recover(3);
+        List.of(1, 2, 3).forEach(transaction -> client.decide(transaction, List.of()));
+        assertStored("a", kept);
+        move("b", "c");
+        trio.cutPower(List.of(3));
+        assertStored("a", kept);
+        assertThat(keys()).containsExactly("a", "b", "c");
+    }
 }
