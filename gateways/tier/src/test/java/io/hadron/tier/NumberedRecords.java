@@ -89,8 +89,9 @@ final class NumberedRecords {
         assertThat(failure).hasNullValue();
     }
 
+    /** Outlasts an outage of two minutes. */
     static Message next(Reader reader) {
-        return Objects.requireNonNull(reader.poll(PATIENCE), "no record has come");
+        return Objects.requireNonNull(reader.poll(PATIENCE.plusMinutes(2)), "no record has come");
     }
 
     /** Reads the first records of some partitions, or of all if none is named. */
