@@ -90,7 +90,13 @@ final class TierDeletions {
         if (mark <= row.first()) {
             answerAt(mark, reply);
         } else if (mark >= row.tierEnd()) {
-            term.rows().want(RowRules.emptied(row, mark));
+            // A row that is about to close stays open, so that the orphans below the mark are
+            // swept.
+            term.rows()
+                    .want(
+                            RowRules.isOpen(row)
+                                    ? RowRules.emptied(row, mark)
+                                    : RowRules.opened(mark, partition.log().committedEnd()));
             answerAt(mark, reply);
         } else {
             term.node()

@@ -54,6 +54,11 @@ class TierSimulationTest extends SimulatedMode {
         playSeed(11057);
     }
 
+    @Test
+    void aTrimAtTheEndOfTieringSweepsTheOrphansBelowIt() {
+        playSeed(15433314);
+    }
+
     private static void playSeed(long seed) {
         play(SimulationOptions.seed(seed).withTier().withOffsets(null));
     }
