@@ -10,12 +10,9 @@ import io.hadron.control.tier.TierBucket.Entry;
 import io.hadron.control.tier.TierBucket.Failed;
 import io.hadron.control.tier.TierBucket.Parts;
 import io.hadron.core.model.DataSize;
-import io.hadron.fixtures.s3.MinioServer;
 import io.hadron.server.config.TierConfig;
 import io.hadron.server.fixture.InProcessBroker;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -53,14 +50,6 @@ record BlockingBucket(StoreBucket bucket) implements AutoCloseable {
                 new TierConfig(
                         url, endpoint, "", credentials, DataSize.ofMib(100), DataSize.ofMib(64));
         return new BlockingBucket(Buckets.open(config, environment, InProcessBroker.PATIENCE));
-    }
-
-    /** Writes the keys of {@link MinioServer} as a folder for {@code tier.credentials}. */
-    static Path credentials(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve("access-key"), MinioServer.ACCESS_KEY);
-        Files.writeString(folder.resolve("secret-key"), MinioServer.SECRET_KEY);
-        return folder;
     }
 
     static <T> T value(Answer<T> answer) {

@@ -51,7 +51,7 @@ class MinioBucketTest extends BucketContract {
 
     @Override
     BlockingBucket open() throws IOException {
-        Files.copy(authority, BlockingBucket.credentials(keys).resolve("ca.pem"));
+        Files.copy(authority, MinioServer.credentials(keys).resolve("ca.pem"));
         return open("s3://bucket/tier " + UUID.randomUUID());
     }
 

@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.hadron.control.tier.TierBucket.Content;
 import io.hadron.control.tier.TierBucket.Done;
 import io.hadron.control.tier.TierBucket.Parts;
+import io.hadron.fixtures.s3.MinioServer;
 import io.hadron.tier.BlockingBucket.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -57,7 +58,7 @@ class S3AnswersTest {
                 BlockingBucket.open(
                         "s3://bucket",
                         endpoint,
-                        BlockingBucket.credentials(keys),
+                        MinioServer.credentials(keys),
                         Map.of("TMPDIR", "/nonexistent"));
     }
 

@@ -1,4 +1,4 @@
-package io.hadron.tier;
+package io.hadron.system.tier;
 
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

@@ -1,4 +1,4 @@
-package io.hadron.tier;
+package io.hadron.system.tier;
 
 import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;

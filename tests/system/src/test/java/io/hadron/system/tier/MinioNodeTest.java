@@ -1,10 +1,11 @@
-package io.hadron.tier;
+package io.hadron.system.tier;
 
 import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.internal.ClientTools;
 import io.hadron.fixtures.s3.MinioServer;
+import io.hadron.server.fixture.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,19 +20,21 @@ class MinioNodeTest {
         try (var minio = new MinioServer(folder);
                 var proxy = new CountingProxy(minio.port());
                 var node =
-                        new TieredCluster(
+                        new InProcessCluster(
                                 1,
-                                TieredCluster.KAFKA,
+                                "kafka.enabled=true",
+                                "storage.retentionInterval=100ms",
+                                "network.heartbeat=30s",
                                 "tier.url=s3://bucket/tier",
                                 "tier.endpoint=" + proxy.url(),
                                 "tier.credentials="
-                                        + BlockingBucket.credentials(folder.resolve("keys")))) {
+                                        + MinioServer.credentials(folder.resolve("keys")))) {
             node.apply("Stream", "clicks", "partitions: 1, retention: {local: {size: 1MiB}}");
             var records = new NumberedRecords(node.client(), "clicks", 1);
             records.publish(6_000);
             until(() -> {
                 var local =
-                        ClientTools.of(node.admin())
+                        ClientTools.of(node.client().admin())
                                 .tier()
                                 .status("", "default/clicks")
                                 .getFirst()
@@ -53,7 +56,7 @@ class MinioNodeTest {
             proxy.delay = Duration.ZERO;
             node.restart(1);
             records.read(8_000);
-            records.readWithKafka(8_000, node.bootstrap());
+            records.readWithKafka(8_000, "127.0.0.1:" + node.node(1).kafkaPort());
             assertThat(proxy.count("GET .*pack")).isPositive();
         }
     }

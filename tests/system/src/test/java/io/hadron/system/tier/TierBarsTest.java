@@ -1,8 +1,7 @@
-package io.hadron.tier;
+package io.hadron.system.tier;
 
 import static io.hadron.server.fixture.InProcessBroker.patiently;
 import static io.hadron.server.fixture.InProcessBroker.until;
-import static io.hadron.tier.BlockingBucket.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,11 +14,12 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.TierCalls;
-import io.hadron.control.tier.TierBucket.Entry;
 import io.hadron.launch.FileTrees;
+import io.hadron.operations.backup.store.BackupStore.Entry;
 import io.hadron.operations.tier.TierVerification;
 import io.hadron.operations.tier.TierVerifyResult;
-import java.nio.ByteBuffer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -265,7 +265,7 @@ class TierBarsTest {
     @ParameterizedTest
     @ValueSource(strings = {"flipped", "cut", "deleted"})
     @Order(9)
-    void aDamagedPackIsNamedAndNobodySkipsIt(String harm) {
+    void aDamagedPackIsNamedAndNobodySkipsIt(String harm) throws IOException {
         List<Entry> others = cluster.packs();
         create(harm, 1);
         var harmed = new NumberedRecords(cluster.client(), harm, 1);
@@ -277,7 +277,11 @@ class TierBarsTest {
                         .findFirst()
                         .orElseThrow();
         byte[] good = new byte[(int) pack.size()];
-        value(cluster.bucket.get(pack.name(), 0, ByteBuffer.wrap(good)));
+        cluster.bucket.read(
+                pack.name(),
+                0,
+                good.length,
+                (at, bytes, count) -> System.arraycopy(bytes, 0, good, at, count));
         byte[] bad = Arrays.copyOf(good, harm.equals("cut") ? 5_000 : good.length);
         bad[4_000] ^= (byte) (harm.equals("flipped") ? 1 : 0);
         replace(pack, harm.equals("deleted") ? null : bad);
@@ -310,10 +314,10 @@ class TierBarsTest {
         print("a %s pack: named, not skipped, and healed by its copy", harm);
     }
 
-    private static void replace(Entry pack, byte @Nullable [] bytes) {
-        value(cluster.bucket.delete(pack.name()));
+    private static void replace(Entry pack, byte @Nullable [] bytes) throws IOException {
+        cluster.bucket.delete(pack.name());
         if (bytes != null) {
-            value(cluster.bucket.put(pack.name(), new BlockingBucket.Bytes(bytes)));
+            cluster.bucket.put(pack.name(), bytes.length, () -> new ByteArrayInputStream(bytes));
         }
     }
 

@@ -1,13 +1,11 @@
-package io.hadron.tier;
+package io.hadron.system.tier;
 
 import static io.hadron.server.fixture.InProcessBroker.PATIENCE;
 import static io.hadron.server.fixture.InProcessBroker.unchecked;
-import static io.hadron.tier.BlockingBucket.value;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.HadronClient;
-import io.hadron.control.tier.TierBucket.Entry;
 import io.hadron.fixtures.disk.LoopDisk;
 import io.hadron.fixtures.s3.MinioServer;
 import io.hadron.launch.FileTrees;
@@ -16,11 +14,12 @@ import io.hadron.launch.LocalPorts;
 import io.hadron.launch.NodeCommand;
 import io.hadron.launch.NodeProcess;
 import io.hadron.operations.Call;
+import io.hadron.operations.backup.store.BackupStore.Entry;
+import io.hadron.operations.backup.store.SharedBucket;
 import io.hadron.server.fixture.InProcessBroker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +45,7 @@ final class MinioCluster extends InProcessBroker implements Call {
     CountingProxy proxy;
 
     /** The tier, without the proxy. */
-    BlockingBucket bucket;
+    SharedBucket bucket;
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private Path keys;
@@ -124,8 +123,22 @@ final class MinioCluster extends InProcessBroker implements Call {
         Files.createDirectories(LOGS);
         MinioServer minio = own(new MinioServer(folder.resolve("minio")));
         proxy = own(new CountingProxy(minio.port()));
-        keys = BlockingBucket.credentials(folder.resolve("keys"));
-        bucket = own(BlockingBucket.open(URL, "http://" + minio.address(), keys, Map.of()));
+        keys = MinioServer.credentials(folder.resolve("keys"));
+        bucket =
+                own(
+                        new SharedBucket(
+                                URL,
+                                Map.of(
+                                        "AWS_ENDPOINT_URL_S3",
+                                        "http://" + minio.address(),
+                                        "AWS_ACCESS_KEY_ID",
+                                        MinioServer.ACCESS_KEY,
+                                        "AWS_SECRET_ACCESS_KEY",
+                                        MinioServer.SECRET_KEY,
+                                        "AWS_EC2_METADATA_DISABLED",
+                                        "true",
+                                        "HOME",
+                                        folder.toString())));
         for (int i = 0; i < 3; i++) {
             Node node =
                     new Node(
@@ -175,7 +188,7 @@ final class MinioCluster extends InProcessBroker implements Call {
 
     /** Returns the first thousand packs. */
     List<Entry> packs() {
-        return value(bucket.list(admin().status().clusterId() + "/", "", 1_000)).stream()
+        return unchecked(() -> bucket.list(admin().status().clusterId() + "/", "", 1_000)).stream()
                 .filter(file -> file.name().endsWith(".pack"))
                 .toList();
     }

@@ -1,7 +1,6 @@
-package io.hadron.tier;
+package io.hadron.system.tier;
 
 import static io.hadron.server.fixture.InProcessBroker.PATIENCE;
-import static io.hadron.tier.BlockingBucket.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
