@@ -20,6 +20,7 @@ import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.StopReason;
 import io.hadron.core.replication.TermKind;
+import io.hadron.core.tier.RowRules;
 import io.hadron.storage.StoreOp;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,8 @@ final class ReplicaLifecycle {
                             group.establishedTerm(),
                             new ReplicaSet(group.establishedReplicas()),
                             new ReplicaSet(group.learners()),
-                            told.kind());
+                            told.kind(),
+                            RowRules.prefixOf(group.tier()));
             if (log.isToBeDropped(designation)) {
                 beginAnew(told);
             } else if (!hasForgottenOwnTerm(log, group)) {

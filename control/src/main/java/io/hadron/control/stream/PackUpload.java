@@ -221,8 +221,14 @@ final class PackUpload {
     }
 
     private void add(PackRef pack) {
+        long lastTerm = partition.log().terms().termAt(pack.end() - 1);
         term.rows()
-                .want(RowRules.with(term.rows().wanted(), pack, partition.trims().wrongAfterMs()));
+                .want(
+                        RowRules.with(
+                                term.rows().wanted(),
+                                pack,
+                                lastTerm,
+                                partition.trims().wrongAfterMs()));
         if (pack.end() == readyEnd) {
             term.uploads().caughtUp(readyMs);
         }

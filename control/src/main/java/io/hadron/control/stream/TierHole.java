@@ -5,9 +5,12 @@ import io.hadron.control.tier.TierAdoption;
 import io.hadron.control.tier.TierAnswer;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.replication.TermIndex;
+import io.hadron.core.tier.PackName;
 import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierProblem;
 import io.hadron.core.tier.TierRow;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,21 +56,45 @@ final class TierHole {
     private void search() {
         NodeTier node = term.node();
         TierRow row = term.rows().wanted();
-        TermIndex terms = partition.log().terms();
-        long end = partition.log().committedEnd();
-        long diskFirst = tier.diskFirst();
         searching = true;
         new TierAdoption(node.bucket(), node.identity(), node.reads())
                 .find(
                         tier.folder(),
                         row,
-                        diskFirst,
-                        // After a loss, a pack without a row may hold other records than the log.
-                        pack ->
-                                pack.end() <= diskFirst
-                                        || (pack.end() <= end
-                                                && terms.termAt(pack.end() - 1) <= pack.term()),
+                        tier.diskFirst(),
+                        fitting(),
                         term.onShard(answer -> searched(row, answer)));
+    }
+
+    /**
+     * After a loss, a pack without a row may hold other records than the log. It fits if the log
+     * had reached its term before the loss, or if no shorter pack closes the hole. The packs must
+     * be tested in the order of their ends.
+     */
+    private Predicate<PackName> fitting() {
+        TermIndex terms = partition.log().terms();
+        long end = partition.log().committedEnd();
+        long diskFirst = tier.diskFirst();
+        AtomicLong shortest = new AtomicLong(Long.MAX_VALUE);
+        return pack -> {
+            if (pack.end() > diskFirst
+                    && (pack.end() > end || terms.termAt(pack.end() - 1) > pack.term())) {
+                return false;
+            }
+            return pack.end() < diskFirst
+                    || pack.end() == shortest.accumulateAndGet(pack.end(), Math::min)
+                    || terms.starts().stream()
+                            .anyMatch(start -> followsWithoutLoss(start.term(), pack));
+        };
+    }
+
+    /**
+     * Whether a term is that of the pack or later, with no forced recovery of the controller
+     * between them.
+     */
+    static boolean followsWithoutLoss(long term, PackName pack) {
+        return term >= pack.term()
+                && term / ControlGroup.SKIPPED_TERMS == pack.term() / ControlGroup.SKIPPED_TERMS;
     }
 
     private void searched(TierRow row, TierAnswer<TierRow> answer) {

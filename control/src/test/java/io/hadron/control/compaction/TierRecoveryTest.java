@@ -46,6 +46,61 @@ class TierRecoveryTest extends TieredTrio {
         assertThat(trio.leader().originAt(lost)).isEqualTo(origin);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aSurvivorDropsTheUncommittedRecordsThatTheTierContradicts(OffsetKind kind) {
+        start(TIERED.withOffsets(kind));
+        move("a");
+        diverge();
+        trio.recover(1);
+        trio.lead(1);
+        assertThat(keys()).containsExactly("a", "replacement");
+        move("b");
+        trio.cutPower(List.of(1));
+        assertThat(keys()).containsExactly("a", "replacement", "b");
+        assertThat(status().problem()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSurvivorKeepsTheRecordsThatContinueTheTier(OffsetKind kind) {
+        start(TIERED.withOffsets(kind));
+        trio.loses = (to, _) -> to == 1;
+        client.offer("a");
+        trio.loses = (_, _) -> true;
+        client.offer("b");
+        trio.loses = (to, _) -> to == 1;
+        trio.lead(2);
+        pass();
+        trio.recover(1);
+        trio.lead(1);
+        assertThat(keys()).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPackThatMayContradictTheLogIsNotAdopted(OffsetKind kind) {
+        start(TIERED.withOffsets(kind));
+        move("a");
+        TierRow older = tier.row;
+        move("b");
+        diverge();
+        tier.row = older;
+        trio.term += ControlGroup.SKIPPED_TERMS;
+        trio.recover(1);
+        move("c");
+        assertThat(keys()).containsExactly("a", "b", "x", "y", "z", "c");
+    }
+
+    /** Leaves an uncommitted batch on node 1, and a pack of the others that ends inside it. */
+    private void diverge() {
+        trio.loses = (_, _) -> true;
+        client.offer("x", "y", "z");
+        trio.loses = (to, _) -> to == 1;
+        trio.lead(2);
+        move("replacement");
+    }
+
     @Test
     void aTermStartDoesNotHideTheLastUploadedRecord() {
         start(TIERED);

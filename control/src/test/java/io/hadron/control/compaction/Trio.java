@@ -46,6 +46,7 @@ import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.TermKind;
+import io.hadron.core.tier.RowRules;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.Store;
@@ -429,7 +430,8 @@ public final class Trio {
                         establishedTerm,
                         established,
                         learners,
-                        TermKind.of(spec));
+                        TermKind.of(spec),
+                        RowRules.prefixOf(tier == null ? null : tier.row));
         up.values().forEach(node -> node.partition.log().designated(designation));
         pass(Duration.ofSeconds(1));
     }

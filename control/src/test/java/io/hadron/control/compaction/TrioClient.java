@@ -43,6 +43,14 @@ record TrioClient(Trio trio) {
         return append(builder -> builder.build(ProducerStamp.NONE, compression), records);
     }
 
+    /** Publishes without waiting for the commit. */
+    void offer(String... records) {
+        append(
+                AckLevel.WRITE,
+                builder -> builder.build(ProducerStamp.NONE, Compression.NONE),
+                records);
+    }
+
     long idempotent(int sequence, String record) {
         return append(
                 builder ->
@@ -68,6 +76,11 @@ record TrioClient(Trio trio) {
     }
 
     private long append(Function<BatchBuilder, ByteBuffer> build, String... records) {
+        return append(AckLevel.MAJORITY, build, records);
+    }
+
+    private long append(
+            AckLevel level, Function<BatchBuilder, ByteBuffer> build, String... records) {
         BatchBuilder builder =
                 new BatchBuilder(new BatchCodec())
                         .begin(ByteBuffer.allocate(100 + 50 * records.length));
@@ -114,12 +127,7 @@ record TrioClient(Trio trio) {
         trio.leader()
                 .produce(
                         new ProduceCall(
-                                info,
-                                new HeapPayload(bytes),
-                                AckLevel.MAJORITY,
-                                1_000,
-                                answer,
-                                () -> {}));
+                                info, new HeapPayload(bytes), level, 1_000, answer, () -> {}));
         trio.settle();
         return offsets.getFirst();
     }

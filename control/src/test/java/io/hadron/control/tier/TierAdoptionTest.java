@@ -64,7 +64,8 @@ class TierAdoptionTest {
                 last,
                 0,
                 0,
-                Extent.NO_TIME);
+                Extent.NO_TIME,
+                0);
     }
 
     private TierAnswer<TierRow> find(TierRow known, long logEnd) {

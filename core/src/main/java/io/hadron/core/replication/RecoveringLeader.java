@@ -157,6 +157,7 @@ public final class RecoveringLeader extends LeadingRole {
         if (lastTerm < designation.establishedTerm()) {
             context.giveUp(StopReason.LOG_LOST);
         } else if (bestPeer == null || bestPeer.report == null) {
+            dropContradictedTail();
             start();
         } else {
             takeOver(bestPeer.id, bestPeer.report);
@@ -225,6 +226,16 @@ public final class RecoveringLeader extends LeadingRole {
             // The other log is better only by a mark.
             cutOwnTail();
             start();
+        }
+    }
+
+    /**
+     * After a forced recovery, the only replica may end with entries that the lost ones had
+     * replaced. The tier has every committed entry that this cut removes.
+     */
+    private void dropContradictedTail() {
+        if (designation.replicas().size() == 1 && designation.kept().contradicts(log)) {
+            log.cut(log.committedEnd());
         }
     }
 

@@ -18,6 +18,7 @@ public sealed interface ReplicationInput {
      * @param learners replicas that receive the log but do not count for fencing, for commit or as
      *     a source of recovery: members that have lost data, and nodes that are to become members
      * @param kind how the term starts; only the leader uses this
+     * @param kept the part of the log that is in the tier; only the leader uses this
      */
     record Designated(
             long term,
@@ -26,7 +27,8 @@ public sealed interface ReplicationInput {
             long establishedTerm,
             ReplicaSet establishedReplicas,
             ReplicaSet learners,
-            TermKind kind)
+            TermKind kind,
+            CommittedPrefix kept)
             implements ReplicationInput {
 
         public Designated {
@@ -57,6 +59,25 @@ public sealed interface ReplicationInput {
                     establishedReplicas,
                     learners,
                     TermKind.BATCH);
+        }
+
+        public Designated(
+                long term,
+                NodeId leader,
+                ReplicaSet replicas,
+                long establishedTerm,
+                ReplicaSet establishedReplicas,
+                ReplicaSet learners,
+                TermKind kind) {
+            this(
+                    term,
+                    leader,
+                    replicas,
+                    establishedTerm,
+                    establishedReplicas,
+                    learners,
+                    kind,
+                    CommittedPrefix.NONE);
         }
 
         public Designated(

@@ -68,6 +68,7 @@ public record AdoptedRow(TierRow known, Catalog.Stored pack) {
                 pack.ref(),
                 ownTrimsEnd,
                 known.paddedEnd(),
-                Extent.NO_TIME);
+                Extent.NO_TIME,
+                0);
     }
 }

@@ -1,5 +1,8 @@
 package io.hadron.core.tier;
 
+import io.hadron.core.replication.CommittedPrefix;
+import org.jspecify.annotations.Nullable;
+
 /**
  * How a leader reads and changes its {@link TierRow}. While a row is <em>open</em>, records are
  * deleted only by a change of the row. Otherwise each leader trims by itself, as without a tier.
@@ -18,16 +21,16 @@ public final class RowRules {
      * Begins tiering. Another replica may have trimmed further, but not beyond the committed end.
      */
     public static TierRow opened(long first, long committedEnd) {
-        return new TierRow(first, first, 0, null, committedEnd, 0, 0);
+        return new TierRow(first, first, 0, null, committedEnd, 0, 0, 0);
     }
 
     /** Ends tiering, for a row without packs. */
     public static TierRow closed(TierRow row) {
-        return new TierRow(row.first(), row.tierEnd(), 0, null, Long.MAX_VALUE, 0, 0);
+        return new TierRow(row.first(), row.tierEnd(), 0, null, Long.MAX_VALUE, 0, 0, 0);
     }
 
     /** Adds the pack that begins at the row's end. */
-    public static TierRow with(TierRow row, PackRef pack, long wrongAfterMs) {
+    public static TierRow with(TierRow row, PackRef pack, long lastTerm, long wrongAfterMs) {
         return new TierRow(
                 row.first(),
                 pack.end(),
@@ -35,12 +38,13 @@ public final class RowRules {
                 pack,
                 row.ownTrimsEnd(),
                 row.paddedEnd(),
-                row.hasPacks() ? row.oldestMs() : timeOf(pack.extent(), wrongAfterMs));
+                row.hasPacks() ? row.oldestMs() : timeOf(pack.extent(), wrongAfterMs),
+                lastTerm);
     }
 
     /** Deletes all packs, and the local records below an offset. */
     public static TierRow emptied(TierRow row, long first) {
-        return new TierRow(first, first, 0, null, row.ownTrimsEnd(), row.paddedEnd(), 0);
+        return new TierRow(first, first, 0, null, row.ownTrimsEnd(), row.paddedEnd(), 0, 0);
     }
 
     /** Deletes the records below a cut. The row may have changed since the cut was looked up. */
@@ -62,7 +66,8 @@ public final class RowRules {
                 newest,
                 row.ownTrimsEnd(),
                 row.paddedEnd(),
-                rest == null ? Extent.NO_TIME : timeOf(rest, wrongAfterMs));
+                rest == null ? Extent.NO_TIME : timeOf(rest, wrongAfterMs),
+                row.lastTerm());
     }
 
     private static long timeOf(Extent batches, long wrongAfterMs) {
@@ -82,6 +87,13 @@ public final class RowRules {
         return newest != null && lastTerm > newest.name().term() ? row.tierEnd() : row.paddedEnd();
     }
 
+    /** Returns the part of the log that the packs prove to be committed. */
+    public static CommittedPrefix prefixOf(@Nullable TierRow row) {
+        return row == null || row.newest() == null
+                ? CommittedPrefix.NONE
+                : new CommittedPrefix(row.tierEnd(), row.lastTerm(), row.newest().name().term());
+    }
+
     public static TierRow padded(TierRow row, long end) {
         return new TierRow(
                 row.first(),
@@ -90,7 +102,8 @@ public final class RowRules {
                 row.newest(),
                 row.ownTrimsEnd(),
                 end,
-                row.oldestMs());
+                row.oldestMs(),
+                row.lastTerm());
     }
 
     /** Returns false if retention certainly keeps all packs. That needs no request. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     a loss
  * @param oldestMs the largest time of the oldest pack, so that retention needs no request before it
  *     expires
+ * @param lastTerm the term of the last uploaded batch; 0 = unknown
  */
 public record TierRow(
         long first,
@@ -23,7 +24,8 @@ public record TierRow(
         @Nullable PackRef newest,
         long ownTrimsEnd,
         long paddedEnd,
-        long oldestMs) {
+        long oldestMs,
+        long lastTerm) {
     public TierRow {
         if (first < 0 || tierEnd < first || bytes < 0) {
             throw new IllegalArgumentException(
@@ -39,7 +41,7 @@ public record TierRow(
     }
 
     public TierRow(long first, long tierEnd, long bytes, @Nullable PackRef newest) {
-        this(first, tierEnd, bytes, newest, 0, 0, 0);
+        this(first, tierEnd, bytes, newest, 0, 0, 0, 0);
     }
 
     /** Returns a row without packs. */

@@ -81,7 +81,8 @@ final class TierCodec {
                         .setSize(row.bytes())
                         .setOwnTrimsEnd(row.ownTrimsEnd())
                         .setPaddedEnd(row.paddedEnd())
-                        .setOldestMs(row.oldestMs());
+                        .setOldestMs(row.oldestMs())
+                        .setLastTerm(row.lastTerm());
         if (row.newest() != null) {
             out.setNewest(ByteString.copyFrom(row.newest().encode()));
         }
@@ -96,7 +97,8 @@ final class TierCodec {
                 in.getNewest().isEmpty() ? null : PackRef.decode(in.getNewest().toByteArray()),
                 in.getOwnTrimsEnd(),
                 in.getPaddedEnd(),
-                in.getOldestMs());
+                in.getOldestMs(),
+                in.getLastTerm());
     }
 
     static void encode(LocalRetention local, CrcStreamSpec.Builder out) {

@@ -46,7 +46,8 @@ class TierCodecTest {
                             null),
                     Long.MAX_VALUE,
                     7,
-                    Long.MIN_VALUE);
+                    Long.MIN_VALUE,
+                    3);
 
     @Test
     void commandsComeBack() {
