@@ -65,7 +65,7 @@ final class TierTerm {
             hole.mend();
         } else if (tier.paddedEnd() > row.paddedEnd()) {
             rows.want(RowRules.padded(row, tier.paddedEnd()));
-        } else if (!tiered && !row.hasPacks() && isIdle()) {
+        } else if (!tiered && !row.hasPacks() && isRowSettled()) {
             rows.want(RowRules.closed(row));
         }
         if (tier.paddedEnd() > tier.first()) {
@@ -115,7 +115,14 @@ final class TierTerm {
     }
 
     boolean isIdle() {
-        return rows.isIdle() && uploads.isIdle() && deletions.isIdle() && sweep.isIdle();
+        TierRow row = rows.wanted();
+        boolean closing =
+                RowRules.isOpen(row) && !row.hasPacks() && !partition.spec().retention().isTiered();
+        return !closing && !hole.exists() && isRowSettled() && sweep.isIdle();
+    }
+
+    private boolean isRowSettled() {
+        return rows.isIdle() && uploads.isIdle() && deletions.isIdle();
     }
 
     @Nullable TierProblem problem() {

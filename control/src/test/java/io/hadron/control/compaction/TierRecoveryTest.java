@@ -10,6 +10,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.Retention;
 import io.hadron.core.replication.StopReason;
+import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,6 +166,38 @@ class TierRecoveryTest extends TieredTrio {
                             trio.node(1).writes = true;
                         }))
                 .isEqualTo(offset);
+    }
+
+    @Test
+    void aStreamThatHasLostItsLocalRetentionFindsItsPacks() {
+        start(TIERED);
+        long offset = move("a");
+        trio.configure(spec(Retention.UNLIMITED));
+        tier.bucket.outage = "no route";
+        loseAllRows();
+        assertThat(read(offset)).isInstanceOf(ReadResult.TierWait.class);
+        assertThat(status().problem().what()).contains("no route");
+        tier.bucket.outage = null;
+        move("b");
+        assertThat(keys()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aStreamWithoutPacksGoesOnAfterTheSearch() {
+        start(spec(Retention.UNLIMITED));
+        move("a");
+        trim(move("b"));
+        pass();
+        loseAllRows();
+        pass();
+        assertThat(keys()).containsExactly("b");
+        assertThat(RowRules.isOpen(tier.row)).isFalse();
+    }
+
+    private void loseAllRows() {
+        tier.row = RowRules.doubted(RowRules.NONE);
+        trio.term += ControlGroup.SKIPPED_TERMS;
+        trio.cutPower(List.of(2, 1, 3));
     }
 
     @Test

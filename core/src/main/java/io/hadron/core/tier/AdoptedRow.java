@@ -60,7 +60,7 @@ public record AdoptedRow(TierRow known, Catalog.Stored pack) {
     }
 
     public TierRow row(long bytes) {
-        long ownTrimsEnd = known.ownTrimsEnd() == Long.MAX_VALUE ? 0 : known.ownTrimsEnd();
+        long ownTrimsEnd = RowRules.knownTrimsEnd(known);
         return new TierRow(
                 first(),
                 pack.ref().end(),

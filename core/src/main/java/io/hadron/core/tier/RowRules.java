@@ -11,6 +11,12 @@ public final class RowRules {
     /** Stands for the row of a partition that has none. */
     public static final TierRow NONE = closed(TierRow.startingAt(0));
 
+    /**
+     * Marks a row that was opened only to look for packs. Any of the replicas' trims may be a
+     * deletion.
+     */
+    private static final long DOUBTED = Long.MAX_VALUE - 1;
+
     private RowRules() {}
 
     public static boolean isOpen(TierRow row) {
@@ -22,6 +28,19 @@ public final class RowRules {
      */
     public static TierRow opened(long first, long committedEnd) {
         return new TierRow(first, first, 0, null, committedEnd, 0, 0, 0);
+    }
+
+    /**
+     * Opens a closed row, so that nothing more counts as deleted before a leader has looked for
+     * packs.
+     */
+    public static TierRow doubted(TierRow row) {
+        return opened(row.first(), DOUBTED);
+    }
+
+    /** Returns the end of the replicas' own trims for a row whose lost packs were found. */
+    static long knownTrimsEnd(TierRow row) {
+        return row.ownTrimsEnd() >= DOUBTED ? 0 : row.ownTrimsEnd();
     }
 
     /** Ends tiering, for a row without packs. */

@@ -60,6 +60,7 @@ class LostRowsTest {
 
         behind.expectFrom(0);
         behind.publish().moved().expectFrom(0);
+        forgotten.expectFrom(0);
         forgotten.tiered().publish().moved().expectFrom(0);
 
         assertThatThrownBy(() -> holed.expectFrom(0))

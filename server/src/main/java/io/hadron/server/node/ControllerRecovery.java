@@ -203,7 +203,7 @@ public final class ControllerRecovery {
         Nodes that node %s knows: %s. If the cluster has other nodes, the metadata here is outdated: do not use this node.
         - Its metadata (streams: %d, groups: %d) becomes that of the cluster. Later changes are lost.
         - Revoked tokens, deleted users, old passwords and old roles may return. Afterwards, check hadron token list and hadron user list.
-        - If a stream loses its retention.local, apply that again at once. Until then, its records in the tier count as deleted.
+        - If a stream loses its retention.local, apply that again. Until then, its new records stay on the disks.
         - The voters that do not answer are removed permanently, with the data that only they hold.%s\
         """
                 .formatted(

@@ -52,6 +52,7 @@ final class ControllerLoss {
             }
         }
         LevelApplier.afterLoss(editor);
+        TierApplier.afterLoss(editor);
         if (editor.featureLevel() >= FeatureLevel.ACCESS) {
             editor.rightsChanged();
         }

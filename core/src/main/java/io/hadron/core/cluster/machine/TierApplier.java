@@ -11,12 +11,17 @@ import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
+import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +59,35 @@ final class TierApplier {
                                         + " keeps records in the tier",
                                 "set tier.url to this cluster's tier, and start the node again"))
                 .orElse(null);
+    }
+
+    /**
+     * The commands that a forced recovery has lost may have tiered any stream. Its groups would
+     * then skip the records that have left the disks, so each leader must first look for packs.
+     */
+    static void afterLoss(MetadataEditor editor) {
+        MetadataView view = editor.state();
+        if (view.featureLevel() < FeatureLevel.TIERING || !TierUse.nodesWithout(view).isEmpty()) {
+            return;
+        }
+        for (StreamInfo stream : view.streams()) {
+            if (mayHaveLostLocal(stream)) {
+                for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
+                    TierRow row = Objects.requireNonNullElse(group.tier(), RowRules.NONE);
+                    if (!RowRules.isOpen(row)) {
+                        editor.put(group.withTier(RowRules.doubted(row)));
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean mayHaveLostLocal(StreamInfo stream) {
+        Retention kept = stream.spec().retention();
+        return !kept.isTiered()
+                && !kept.compact()
+                && !stream.name().namespace().equals(NamespaceName.SYSTEM)
+                && !Owned.isOwned(stream.ref().name());
     }
 
     MetadataOutcome apply(TierCommand command) {

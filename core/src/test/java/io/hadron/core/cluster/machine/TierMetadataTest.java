@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.AdvanceTier;
 import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataCommand.ForceController;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.document.ChangeSet;
@@ -15,6 +16,7 @@ import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.LocalRetention;
+import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectId;
@@ -23,6 +25,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierRow;
 import java.time.Duration;
 import java.util.List;
@@ -112,6 +115,23 @@ class TierMetadataTest {
         assertThat(scene.state.layoutVersion()).isEqualTo(layout);
         scene.run(start(true));
         assertThat(scene.state.layoutVersion()).isEqualTo(scene.state.version());
+    }
+
+    @Test
+    void aForcedRecoveryOpensTheRowsOfStreamsThatMayHaveBeenTiered() {
+        var force = new ForceController(Wishes.NODE, List.of(new NodeId(2)), "fire", 9);
+        scene.applied(keep(Retention.UNLIMITED));
+        scene.run(start(false));
+        scene.run(force);
+        assertThat(group().tier()).isNull();
+
+        scene.run(start(true));
+        scene.run(force);
+        assertThat(group().tier()).isEqualTo(RowRules.doubted(RowRules.NONE));
+
+        advance(group(), row(0, 10));
+        scene.run(force);
+        assertThat(group().tier()).isEqualTo(row(0, 10));
     }
 
     @Test

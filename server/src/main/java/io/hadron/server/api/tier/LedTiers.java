@@ -10,6 +10,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierProblem;
 import io.hadron.core.tier.TierRow;
 import io.hadron.core.tier.TierStatus;
@@ -89,14 +90,15 @@ public record LedTiers(NodeId self, Supplier<MetadataView> metadata, Partitions 
         return answer.build();
     }
 
-    /** Packs stay readable after {@code retention.local} is removed. */
+    /**
+     * Packs stay readable after {@code retention.local} is removed, and a recovery may have to look
+     * for some.
+     */
     static Stream<ControlGroup> tiered(MetadataView view, StreamInfo stream) {
         boolean uploads = stream.spec().retention().isTiered();
-        if (!uploads && view.tierIdentity() == null) {
-            return Stream.empty();
-        }
         return view.controlGroupsOf(ControlGroupKind.SPC, stream.id()).stream()
-                .filter(group -> uploads || (group.tier() != null && group.tier().hasPacks()));
+                .filter(group ->
+                        uploads || (group.tier() != null && RowRules.isOpen(group.tier())));
     }
 
     private List<TierPartitionStatus> read(MetadataView view, Stream<ControlGroup> groups) {
