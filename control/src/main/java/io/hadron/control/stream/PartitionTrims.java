@@ -58,9 +58,10 @@ final class PartitionTrims {
         } else if (!partition.rest().isStandIn()) {
             return;
         }
-        if (tier != null && tier.holdsTrims()) {
+        if (tier != null) {
             tier.enforce();
-        } else {
+        }
+        if (holder() == null) {
             enforce(partition.spec().retention());
         }
     }

@@ -90,13 +90,7 @@ final class TierDeletions {
         if (mark <= row.first()) {
             answerAt(mark, reply);
         } else if (mark >= row.tierEnd()) {
-            // A row that is about to close stays open, so that the orphans below the mark are
-            // swept.
-            term.rows()
-                    .want(
-                            RowRules.isOpen(row)
-                                    ? RowRules.emptied(row, mark)
-                                    : RowRules.opened(mark, partition.log().committedEnd()));
+            term.rows().want(RowRules.emptied(row, mark));
             answerAt(mark, reply);
         } else {
             term.node()

@@ -5,6 +5,7 @@ import io.hadron.control.tier.TierSweeper;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.LocalRetention;
 import io.hadron.core.tier.LogSurvey;
+import io.hadron.core.tier.PackName;
 import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierProblem;
 import io.hadron.core.tier.TierRow;
@@ -25,6 +26,8 @@ final class TierTerm {
     private boolean stopped;
     private long agingEnd;
     private long agingSinceMs;
+    private int closedSweeps;
+    private long closedSweepMs;
 
     TierTerm(StreamController partition, PartitionTier tier, NodeTier node, ControlGroup group) {
         this.partition = partition;
@@ -54,9 +57,12 @@ final class TierTerm {
                         RowRules.opened(
                                 Math.max(row.first(), tier.diskFirst()),
                                 partition.log().committedEnd()));
+            } else if (rows.isIdle() && tier.first() > 0) {
+                sweepOrphans(row);
             }
             return;
         }
+        closedSweeps = 0;
         if (RowRules.isOpen(rows.committed()) && tier.diskFirst() <= tier.tierEnd()) {
             sweep.advance(
                     rows.committed().first(), Math.max(row.tierEnd(), partition.log().endOffset()));
@@ -70,6 +76,28 @@ final class TierTerm {
         }
         if (tier.paddedEnd() > tier.first()) {
             tier.reads().origins().load();
+        }
+    }
+
+    /**
+     * Removes the files of failed uploads after tiering has ended. The closed row follows the log's
+     * trims only when that frees one. A second listing finds an upload that was still under way.
+     */
+    private void sweepOrphans(TierRow row) {
+        long nowMs = partition.clock().millis();
+        sweep.advance(row.first(), partition.log().endOffset());
+        if (closedSweeps == 0
+                || (closedSweeps == 1 && nowMs - closedSweepMs >= tier.times().secondSweepMs())) {
+            closedSweeps++;
+            closedSweepMs = nowMs;
+            sweep.again();
+        }
+        PackName orphan = sweep.oldestLeft();
+        if (orphan != null
+                && orphan.end() > row.first()
+                && orphan.end() <= tier.first()
+                && TierHole.followsWithoutLoss(number, orphan)) {
+            rows.want(RowRules.emptied(row, tier.first()));
         }
     }
 

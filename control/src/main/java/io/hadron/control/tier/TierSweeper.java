@@ -81,6 +81,7 @@ public final class TierSweeper {
         private @Nullable PackName suspect;
 
         private @Nullable PackName conflict;
+        private @Nullable PackName oldestLeft;
 
         private Sweep(String folder) {
             this.folder = folder;
@@ -100,7 +101,7 @@ public final class TierSweeper {
             }
         }
 
-        /** Sweeps once more, because an upload has ended after {@code first} had passed it. */
+        /** Sweeps once more, because an upload may have ended after the last listing. */
         public void again() {
             synchronized (TierSweeper.this) {
                 due |= identity.exists();
@@ -112,6 +113,13 @@ public final class TierSweeper {
         public boolean isIdle() {
             synchronized (TierSweeper.this) {
                 return !due && !running;
+            }
+        }
+
+        /** Returns the first pack that the last round had to leave, or null. */
+        public @Nullable PackName oldestLeft() {
+            synchronized (TierSweeper.this) {
+                return oldestLeft;
             }
         }
 
@@ -207,6 +215,9 @@ public final class TierSweeper {
 
         private void deleteExpired(List<TierBucket.Entry> page) {
             SweepPage packs = SweepPage.of(sweep.folder, FolderPass.names(page), first);
+            synchronized (TierSweeper.this) {
+                sweep.oldestLeft = packs.next();
+            }
             boolean more = page.size() == FolderPass.PAGE && packs.beyond() == null;
             if (more && packs.below().isEmpty()) {
                 pass.list(page.getLast().name(), this::deleteExpired);

@@ -7,6 +7,7 @@ import io.hadron.core.model.DataSize;
 import io.hadron.core.model.LocalRetention;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.Retention;
+import io.hadron.core.tier.PackName;
 import io.hadron.core.tier.TierProblem;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,33 @@ class TierDeletionTest extends TieredTrio {
         trio.configure(TIERED);
         pass();
         assertLowMarks(third + 1);
+        assertThat(keys()).containsExactly("c");
+    }
+
+    @Test
+    void orphansLeaveAfterTieringHasEnded() {
+        start(TIERED);
+        move("a");
+        String uploaded = tier.packs().getFirst();
+        String folder = uploaded.substring(0, uploaded.lastIndexOf('/') + 1);
+        trio.configure(spec(Retention.UNLIMITED));
+        long second = move("b");
+        String orphan = new PackName(second + 1, trio.term, 99).in(folder);
+        tier.bucket.files.put(orphan, new byte[1]);
+        trim(second);
+        pass();
+        assertThat(tier.packs()).containsExactly(orphan);
+
+        trim(move("c"));
+        pass();
+        assertThat(tier.packs()).isEmpty();
+
+        tier.bucket.files.put(orphan, new byte[1]);
+        trio.pass(Duration.ofHours(2));
+        assertThat(tier.packs()).isEmpty();
+        tier.bucket.requests.clear();
+        trio.pass(Duration.ofHours(2));
+        assertThat(tier.bucket.requests).isEmpty();
         assertThat(keys()).containsExactly("c");
     }
 

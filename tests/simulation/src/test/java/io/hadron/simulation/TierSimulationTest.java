@@ -59,6 +59,11 @@ class TierSimulationTest extends SimulatedMode {
         playSeed(15433314);
     }
 
+    @Test
+    void anUploadThatArrivesAfterTheEndOfTieringIsSwept() {
+        playSeed(10629444);
+    }
+
     private static void playSeed(long seed) {
         play(SimulationOptions.seed(seed).withTier().withOffsets(null));
     }
