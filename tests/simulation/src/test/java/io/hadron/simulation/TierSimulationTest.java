@@ -64,6 +64,11 @@ class TierSimulationTest extends SimulatedMode {
         playSeed(10629444);
     }
 
+    @Test
+    void aSurvivorRestartsWithTablesThatAreAheadOfItsLog() {
+        playSeed(10614086);
+    }
+
     private static void playSeed(long seed) {
         play(SimulationOptions.seed(seed).withTier().withOffsets(null));
     }

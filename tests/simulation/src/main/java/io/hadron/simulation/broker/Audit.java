@@ -66,6 +66,9 @@ public final class Audit {
         private final TreeMap<Long, Entry> entries = new TreeMap<>();
         private long end;
 
+        /** The committed end before a loss. */
+        private long lostEnd;
+
         /** The batches that the watchers have got. */
         private final List<ByteBuffer> watched = new ArrayList<>();
     }
@@ -191,7 +194,9 @@ public final class Audit {
             return; // the replicas that have acknowledged may have purged their logs
         }
         Committed known = committed.computeIfAbsent(log.group(), group -> new Committed());
-        if (end > known.end) {
+        if (end > known.end && !log.isServing() && isSurvivorsEntry(log, known, end)) {
+            add(log, node, known, end, log.terms().termAt(end - 1));
+        } else if (end > known.end) {
             if (!log.isServing()) {
                 problem(
                         "P9: "
@@ -199,7 +204,7 @@ public final class Audit {
                                 + " knows of a commit that no leader made: "
                                 + end);
             }
-            add(log, node, known, end);
+            add(log, node, known, end, log.term());
         }
         long sure =
                 Math.min(end, log.unsureFrom()); // from there on the disk may still hold truncated
@@ -207,14 +212,27 @@ public final class Audit {
         compare(name(log, node), log.group(), directory.written(node), known, log.lowMark(), sure);
     }
 
-    private void add(ReplicaLog log, NodeId node, Committed known, long end) {
-        ControlGroup group = Objects.requireNonNull(controller.inTerm(log.group(), log.term()));
+    /**
+     * An entry of the only replica of an established term is committed once it is on that disk.
+     * After a loss, the replica may learn this at its next start, without a notification, from
+     * tables that are ahead of its log.
+     */
+    private boolean isSurvivorsEntry(ReplicaLog log, Committed known, long end) {
+        long term = log.terms().termAt(end - 1);
+        ControlGroup group = controller.inTerm(log.group(), term);
+        return end <= known.lostEnd
+                && group != null
+                && group.replicas().size() == 1
+                && controller.wasEstablished(log.group(), term);
+    }
+
+    private void add(ReplicaLog log, NodeId node, Committed known, long end, long term) {
+        ControlGroup group = Objects.requireNonNull(controller.inTerm(log.group(), term));
         // A leader commits up to an entry of its own term. Its disk may lag behind its followers,
         // and each disk may still hold an older entry there, which is yet to be truncated.
         // A term that starts with a mark commits older entries with it.
         boolean marked = log.terms().isMarkedAt(end);
-        int epoch =
-                RecordBatchLayout.leaderEpochOf(marked ? log.terms().termAt(end - 1) : log.term());
+        int epoch = RecordBatchLayout.leaderEpochOf(marked ? log.terms().termAt(end - 1) : term);
         NodeId holder = node;
         Entry last = Entry.of(directory.written(node).batch(log.group(), end - 1));
         for (NodeId member : group.replicas()) {
@@ -262,6 +280,7 @@ public final class Audit {
     public void lost(long group, long end) {
         Committed known = committed.computeIfAbsent(group, _ -> new Committed());
         known.entries.tailMap(end).clear();
+        known.lostEnd = Math.max(known.lostEnd, known.end);
         known.end = end;
         watchers.remove(group);
         dense.lost(group, end);
