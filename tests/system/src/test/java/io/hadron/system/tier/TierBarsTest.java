@@ -10,6 +10,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Outcome;
 import io.hadron.client.Reader;
+import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.ClientTools;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -190,21 +192,54 @@ class TierBarsTest {
             print("a current group that warms up: %s", group.run(SAMPLE.dividedBy(2)));
             print("a current group alone: %s", group.run(SAMPLE));
             cluster.proxy.delay = Duration.ofMillis(50);
-            var measured =
-                    CompletableFuture.supplyAsync(
-                            () -> group.run(SAMPLE), Thread::startVirtualThread);
-            long read = 0;
-            while (!measured.isDone()) {
-                try (Reader reader = lab.reader(STREAM).from(StartAt.first()).open()) {
-                    for (long i = 0; i < count * PARTITIONS && !measured.isDone(); i++, read++) {
-                        NumberedRecords.next(reader);
+            var old = lab.reader(STREAM).from(StartAt.first());
+            long rate = beside(group, "old reads", old, count * PARTITIONS, Integer.MAX_VALUE);
+            // The same load without the tier shows what the shared processors alone cost.
+            var local = status(STREAM).getFirst().local();
+            var recent = lab.reader(STREAM).partitions(0).from(StartAt.offset(local.first()));
+            beside(group, "local reads", recent, local.end() - local.first(), rate);
+
+            cluster.proxy.delay = Duration.ofSeconds(5);
+            List<Reader> waiting =
+                    new Random(2)
+                            .longs(200, 0, count)
+                            .mapToObj(offset ->
+                                    lab.reader(STREAM)
+                                            .bufferBytes(64 << 10)
+                                            .from(StartAt.offset(offset))
+                                            .open())
+                            .toList();
+            print(
+                    "a current group beside 200 old readers and a bucket that takes 5 s: %s",
+                    group.run(SAMPLE));
+            waiting.forEach(Reader::close);
+        }
+    }
+
+    /**
+     * Measures the group while some records are read again and again. Rates are in records per
+     * second.
+     */
+    private static long beside(
+            CurrentGroup group, String load, ReaderBuilder source, long count, long mostRate) {
+        var measured =
+                CompletableFuture.supplyAsync(() -> group.run(SAMPLE), Thread::startVirtualThread);
+        long begun = System.nanoTime();
+        long read = 0;
+        while (!measured.isDone()) {
+            try (Reader reader = source.open()) {
+                for (long i = 0; i < count && !measured.isDone(); i++, read++) {
+                    NumberedRecords.next(reader);
+                    if (read % PER_MIB == 0) {
+                        LockSupport.parkNanos(
+                                begun + read * 1_000_000_000 / mostRate - System.nanoTime());
                     }
                 }
             }
-            print(
-                    "a current group beside old reads of %d MiB/s: %s",
-                    read / PER_MIB / SAMPLE.toSeconds(), measured.join());
         }
+        long rate = (long) (read / seconds(begun));
+        print("a current group beside %s of %d MiB/s: %s", load, rate / PER_MIB, measured.join());
+        return rate;
     }
 
     @Test
