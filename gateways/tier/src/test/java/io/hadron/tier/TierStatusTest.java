@@ -24,10 +24,14 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TierStatusTest {
 
     @AutoClose
@@ -108,7 +112,9 @@ class TierStatusTest {
         assertThat(packs).isEqualTo(whole.packs());
     }
 
+    /** Comes last, because leaders may move after the restart. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void statusNeedsNeitherTheBucketNorALeaderAndWakesNothing() {
         fill("single", 3, 1);
         fill("resting", 3, 3);
@@ -116,7 +122,7 @@ class TierStatusTest {
         awaitTiered("resting");
         CLUSTER.awaitDormant("resting");
         ObjectRef resting = new ObjectRef("Stream", "default", "resting");
-        List<TierPartition> before = status("resting");
+        List<TierPartition> before = awaitTiered("resting");
         int leader =
                 Integer.parseInt(
                         CLUSTER.admin()
@@ -182,11 +188,20 @@ class TierStatusTest {
                 CLUSTER, CLUSTER.admin().get("Stream", "default", stream).getFirst());
     }
 
-    private static void awaitTiered(String stream) {
-        patiently()
-                .untilAsserted(() ->
-                        assertThat(status(stream))
-                                .allMatch(row -> Objects.equals(row.localBytes(), 0L)));
+    private static List<TierPartition> awaitTiered(String stream) {
+        return patiently()
+                .until(
+                        () -> status(stream),
+                        rows ->
+                                !rows.isEmpty()
+                                        && rows.stream().allMatch(TierStatusTest::isTiered));
+    }
+
+    /** The disk need not be empty, since the start of a later term stays on it. */
+    private static boolean isTiered(TierPartition row) {
+        return row.tierBytes() > 0
+                && Objects.equals(row.pendingBytes(), 0L)
+                && Objects.equals(row.localFirst(), row.tierEnd());
     }
 
     private static Report<TierVerifyResult> verify(String from, boolean goesOn) {

@@ -136,6 +136,7 @@ class TieredMirrorsTest {
         String home = kind.equals("kafka") ? "topic: " : "stream: default/";
         cluster.apply("Stream", large + "-copy", mirror.formatted(link, home + large));
         cluster.apply("Stream", other + "-copy", mirror.formatted(link, home + other));
+        long createdMs = System.currentTimeMillis();
         until(() ->
                 LinkStatus.of(tiered, link).stream()
                         .anyMatch(row ->
@@ -145,8 +146,12 @@ class TieredMirrorsTest {
         until(() ->
                 LinkStatus.of(tiered, link).stream()
                         .allMatch(row -> row.state().equals("copying")));
-        tiered.publish(other, 0, 12, 200_000);
-        until(() -> tiered.local(other + "-copy").end() == 12);
+        // A mirror that was last complete right at its creation counts as in its first copy.
+        until(() -> System.currentTimeMillis() > createdMs + 1_000);
+        tiered.publish(other, 0, 1, 100);
+        until(() -> tiered.local(other + "-copy").end() == 1);
+        tiered.publish(other, 1, 13, 200_000);
+        until(() -> tiered.local(other + "-copy").end() == 13);
         assertThat(tiered.local(large + "-copy").end()).isLessThan(40);
 
         cluster.bucket.heal();

@@ -123,9 +123,11 @@ final class User {
         JsonNode records = records("$");
         patiently()
                 .untilAsserted(() -> {
-                    List<JsonNode> firsts = get("/tier?stream=default/$").findValues("localFirst");
+                    JsonNode rows = get("/tier?stream=default/$");
                     for (JsonNode record : records) {
-                        assertThat(firsts.get(record.get("partition").asInt()).asLong())
+                        // The figure is absent until the leader has heard of retention.local.
+                        JsonNode row = rows.path(record.get("partition").asInt());
+                        assertThat(row.path("localFirst").asLong(-1))
                                 .as("the first local offset of %s", name)
                                 .isGreaterThan(record.get("offset").asLong());
                     }
