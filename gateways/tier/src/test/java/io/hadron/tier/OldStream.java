@@ -80,6 +80,17 @@ final class OldStream implements AutoCloseable {
         });
     }
 
+    /**
+     * Takes the group's only message, and moves it to the tier without a copy in the cache. The
+     * group learns the message's age from the disk first, or a sample of its lag would download it.
+     */
+    Delivery takeAndMove(Consumer member) {
+        Delivery held = member.poll(PATIENCE);
+        until(() -> progress().lagMs() > 0);
+        move();
+        return held;
+    }
+
     List<Path> packs() {
         long id = admin.metadata(List.of(name)).getFirst().id();
         return cluster.packs().stream()

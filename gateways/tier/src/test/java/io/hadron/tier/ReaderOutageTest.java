@@ -140,8 +140,7 @@ class ReaderOutageTest {
 
     private void retryFromTier(OldStream stream, Consumer member) {
         stream.publish("old");
-        Delivery old = member.poll(PATIENCE);
-        stream.move();
+        Delivery old = stream.takeAndMove(member);
         scenes.beginFault();
         old.nack(Duration.ofMillis(1));
         stream.awaitNotice(WAITS);
@@ -152,10 +151,10 @@ class ReaderOutageTest {
         stream.publish("old");
         stream.move();
         stream.group("start: " + stream.end());
-        cluster.apply("Group", "history", "stream: teams");
         try (HadronClient lab = team("lab", stream);
                 HadronClient shop = team("shop", stream)) {
             scenes.beginFault();
+            cluster.apply("Group", "history", "stream: teams");
             try (Consumer history = lab.subscription("teams").group("history").open();
                     Consumer current = shop.subscription("teams").group("teams").open()) {
                 stream.awaitNotice("lab: consuming");
@@ -214,8 +213,7 @@ class ReaderOutageTest {
         try (Consumer member = stream.member();
                 Consumer other = stream.client.subscription(stream.name).group("other").open();
                 Reader dead = stream.client.reader("dead").open()) {
-            Delivery old = member.poll(PATIENCE);
-            stream.move();
+            Delivery old = stream.takeAndMove(member);
             scenes.beginFault();
             old.reject("bad");
             until(() -> stream.explain(offset).contains(WAITS));

@@ -11,6 +11,10 @@ import org.junit.jupiter.api.DynamicTest;
 /**
  * Runs tests side by side, each on its own stream, so that they share the waits for uploads and
  * outages.
+ *
+ * <p>Any scene's scrape, and the regular sample of a secured node, can bring the oldest unfinished
+ * record of every group into the cache. If that record must be unreadable, begin the fault before
+ * the group exists, or use {@link OldStream#takeAndMove}.
  */
 final class ReaderScenes {
     interface Scene {

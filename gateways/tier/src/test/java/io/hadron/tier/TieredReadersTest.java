@@ -320,13 +320,12 @@ class TieredReadersTest {
         stream.publish("payload");
         try (Consumer member = stream.member();
                 Reader dead = stream.client.reader("dead").open()) {
-            Delivery held = member.poll(PATIENCE);
-            stream.move();
+            Delivery held = stream.takeAndMove(member);
             Path pack = stream.packs().getLast();
             Path aside = Files.move(pack, pack.resolveSibling("aside"));
             held.reject("bad");
-            until(() ->
-                    stream.progress().deadLetterProblem().contains(pack.getFileName().toString()));
+            String file = pack.getFileName().toString();
+            patiently().until(stream::progress, now -> now.deadLetterProblem().contains(file));
             Files.move(aside, pack);
             assertThat(dead.poll(PATIENCE).valueText()).isEqualTo("payload");
         }
