@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the requests to a bucket, and those that fail. */
 record CountingBucket(TierBucket bucket, AtomicLong requests, AtomicLong errors)
@@ -11,6 +12,11 @@ record CountingBucket(TierBucket bucket, AtomicLong requests, AtomicLong errors)
     @Override
     public String location() {
         return bucket.location();
+    }
+
+    @Override
+    public @Nullable String stall(String folder) {
+        return bucket.stall(folder);
     }
 
     @Override

@@ -48,6 +48,14 @@ public interface TierBucket {
     /** Returns the directory or URL, for messages. */
     String location();
 
+    /**
+     * Returns why the work in a folder hangs, long before its requests fail, or null. It makes no
+     * request.
+     */
+    default @Nullable String stall(String folder) {
+        return null;
+    }
+
     /** Writes a whole file durably. The value is false if the name exists; that file stays. */
     void put(String name, Content content, Consumer<Answer<Boolean>> then);
 

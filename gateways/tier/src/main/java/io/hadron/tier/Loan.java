@@ -2,6 +2,7 @@ package io.hadron.tier;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /**
  * A request's use of its caller's buffer or log. A hung thread may wake long after the request was
@@ -13,20 +14,32 @@ final class Loan {
         void run() throws IOException;
     }
 
+    private final LongSupplier nanos;
     private boolean ended;
-    private volatile long usedNanos = System.nanoTime();
+    private volatile boolean inUse;
+    private volatile long usedNanos;
+
+    Loan(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.usedNanos = nanos.getAsLong();
+    }
 
     synchronized void use(Use step) throws IOException {
         if (ended) {
             throw new IOException("the request was given up");
         }
-        step.run();
-        usedNanos = System.nanoTime();
+        inUse = true;
+        try {
+            step.run();
+        } finally {
+            usedNanos = nanos.getAsLong();
+            inUse = false;
+        }
     }
 
-    /** Returns the time since the request has last moved bytes. */
+    /** Returns the time since the request has last moved bytes. A slow local disk is no silence. */
     Duration silence() {
-        return Duration.ofNanos(System.nanoTime() - usedNanos);
+        return inUse ? Duration.ZERO : Duration.ofNanos(nanos.getAsLong() - usedNanos);
     }
 
     /** Waits for a running step, and refuses later ones. Only the first call returns true. */

@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs blocking requests, and answers each of them once, even if it hangs. Callers limit their open
@@ -32,7 +34,10 @@ final class Requests implements Executor {
     private static final String STOPPING = "the node is stopping";
 
     private final Duration patience;
+    private final Duration stallTime;
+    private final LongSupplier nanos;
     private final String silent;
+    private final String stalled;
     private final Executor threads =
             new ThreadPoolExecutor(
                     0,
@@ -48,23 +53,57 @@ final class Requests implements Executor {
     private final AtomicInteger hung = new AtomicInteger();
     private volatile boolean closed;
 
+    /** The request that has ended last. */
+    private volatile Ending last;
+
+    private record Ending(long nanos, boolean answered) {}
+
     /**
-     * @param patience the time after which a request that moves no bytes fails
+     * @param patience the time after which a request that moves no bytes fails; after a third of
+     *     it, the request counts as stalled
      */
-    Requests(String location, Duration patience) {
+    Requests(String location, Duration patience, LongSupplier nanos) {
         this.patience = patience;
-        this.silent =
-                location
-                        + " has not answered for "
-                        + patience.toSeconds()
-                        + " s; check its server and the network";
+        this.stallTime = patience.dividedBy(3);
+        this.nanos = nanos;
+        this.silent = silence(location, patience);
+        this.stalled = silence(location, stallTime);
+        this.last = new Ending(nanos.getAsLong(), true);
         timer.setRemoveOnCancelPolicy(true);
         timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
     }
 
-    <T> void start(Function<Loan, Answer<T>> work, Consumer<Answer<T>> then) {
-        threads.execute(new Request<>(work, then));
+    private static String silence(String location, Duration time) {
+        return location
+                + " has not answered a request for over "
+                + time.toSeconds()
+                + " s; check its server and the network";
+    }
+
+    /**
+     * Returns why the work in a folder hangs, or null. While the bucket answers others, a stalled
+     * request concerns only its own folder and those below it.
+     */
+    @Nullable String stall(String folder) {
+        Ending ending = last;
+        boolean recent = nanos.getAsLong() - ending.nanos() < stallTime.toNanos();
+        if (!ending.answered() && (recent || !running.isEmpty())) {
+            // The repetition of a request that was given up is too young to count.
+            return stalled;
+        }
+        for (Request<?> request : running) {
+            if (request.loan.silence().compareTo(stallTime) > 0
+                    && (!recent || folder.startsWith(request.folder))) {
+                return stalled;
+            }
+        }
+        return null;
+    }
+
+    /** Starts a request for the file or folder with this name. */
+    <T> void start(String name, Function<Loan, Answer<T>> work, Consumer<Answer<T>> then) {
+        threads.execute(new Request<>(name, work, then));
     }
 
     /** Runs a task on a platform thread that is never interrupted. */
@@ -80,11 +119,13 @@ final class Requests implements Executor {
     }
 
     private final class Request<T> implements Runnable {
-        private final Loan loan = new Loan();
+        private final Loan loan = new Loan(nanos);
+        private final String folder;
         private final FutureTask<Answer<T>> task;
         private final Consumer<Answer<T>> then;
 
-        Request(Function<Loan, Answer<T>> work, Consumer<Answer<T>> then) {
+        Request(String name, Function<Loan, Answer<T>> work, Consumer<Answer<T>> then) {
+            this.folder = name.substring(0, name.lastIndexOf('/') + 1);
             this.task = new FutureTask<>(() -> work.apply(loan));
             this.then = then;
         }
@@ -104,6 +145,7 @@ final class Requests implements Executor {
             boolean unanswered = loan.end();
             running.remove(this);
             if (unanswered) {
+                last = new Ending(nanos.getAsLong(), true);
                 then.accept(
                         task.state() == Future.State.SUCCESS
                                 ? task.resultNow()
@@ -121,6 +163,8 @@ final class Requests implements Executor {
 
         void giveUp(String why) {
             if (loan.end()) {
+                last = new Ending(nanos.getAsLong(), false);
+                running.remove(this);
                 hung.incrementAndGet();
                 task.cancel(true);
                 threads.execute(() -> then.accept(new Failed<>(why)));

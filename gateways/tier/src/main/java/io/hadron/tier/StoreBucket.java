@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The bucket of a node, on a store whose calls block. */
 final class StoreBucket implements TierService.Bucket {
@@ -24,7 +25,7 @@ final class StoreBucket implements TierService.Bucket {
     StoreBucket(String location, StoreAccess access, Duration patience) {
         this.location = location;
         this.access = access;
-        this.requests = new Requests(location, patience);
+        this.requests = new Requests(location, patience, System::nanoTime);
     }
 
     @Override
@@ -33,8 +34,14 @@ final class StoreBucket implements TierService.Bucket {
     }
 
     @Override
+    public @Nullable String stall(String folder) {
+        return requests.stall(folder);
+    }
+
+    @Override
     public void put(String name, Content content, Consumer<Answer<Boolean>> then) {
         start(
+                name,
                 then,
                 (store, loan) -> {
                     try {
@@ -53,6 +60,7 @@ final class StoreBucket implements TierService.Bucket {
     public void get(String name, long position, ByteBuffer into, Consumer<Answer<Integer>> then) {
         ByteBuffer target = into.slice();
         start(
+                name,
                 then,
                 (store, loan) -> {
                     SharedStore.Sink sink =
@@ -65,6 +73,7 @@ final class StoreBucket implements TierService.Bucket {
     @Override
     public void list(String folder, String after, int limit, Consumer<Answer<List<Entry>>> then) {
         start(
+                folder,
                 then,
                 (store, _) ->
                         store.list(folder, after, limit).stream()
@@ -75,6 +84,7 @@ final class StoreBucket implements TierService.Bucket {
     @Override
     public void delete(String name, Consumer<Answer<String>> then) {
         start(
+                name,
                 then,
                 (store, _) -> {
                     store.delete(name);
@@ -82,8 +92,8 @@ final class StoreBucket implements TierService.Bucket {
                 });
     }
 
-    private <T> void start(Consumer<Answer<T>> then, Step<T> step) {
-        requests.start(loan -> answer(step, loan), then);
+    private <T> void start(String name, Consumer<Answer<T>> then, Step<T> step) {
+        requests.start(name, loan -> answer(step, loan), then);
     }
 
     private <T> Answer<T> answer(Step<T> step, Loan loan) {

@@ -31,7 +31,7 @@ public final class SharedDirectory implements SharedStore {
     private static final int PART_BYTES = 256 << 10;
 
     /** One sync of a whole file could take so long that a slow share would look hung. */
-    private static final int PARTS_PER_SYNC = 32;
+    private static final int PARTS_PER_SYNC = 8;
 
     private static final int NAMING_ATTEMPTS = 20;
     private static final int MAX_DEPTH = 8;

@@ -10,6 +10,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.tier.PackName;
 import io.hadron.core.tier.RowRules;
 import io.hadron.core.tier.TierProblem;
 import io.hadron.core.tier.TierRow;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the status of the tiered partitions for which this node answers. It waits only for shards,
@@ -120,7 +122,7 @@ public record LedTiers(NodeId self, Supplier<MetadataView> metadata, Partitions 
                         TimeUnit.MILLISECONDS);
     }
 
-    private static TierPartitionStatus status(
+    private TierPartitionStatus status(
             MetadataView view, ControlGroup group, StreamController partition) {
         var tier = partition.tier();
         if (!partition.rest().hasFigures()) {
@@ -142,7 +144,7 @@ public record LedTiers(NodeId self, Supplier<MetadataView> metadata, Partitions 
                                         .setBytes(status.localBytes())
                                         .setPendingBytes(status.pendingBytes())
                                         .setSettled(status.settled()));
-        TierProblem problem = status.problem();
+        TierProblem problem = TierProblem.worse(status.problem(), stall(view, group));
         if (problem != null) {
             String what = problem.what();
             row.setTrouble(problem.kind().name().toLowerCase(Locale.ROOT))
@@ -152,6 +154,21 @@ public record LedTiers(NodeId self, Supplier<MetadataView> metadata, Partitions 
                                     : what);
         }
         return row.build();
+    }
+
+    /**
+     * A partition hears of a hung request only when it fails, and later still if it has queued
+     * behind others.
+     */
+    private @Nullable TierProblem stall(MetadataView view, ControlGroup group) {
+        NodeTier tier = partitions.tier();
+        String folder =
+                PackName.folder(
+                        Objects.requireNonNull(view.clusterId()),
+                        group.stream().value(),
+                        group.partition());
+        String cause = tier == null ? null : tier.bucket().stall(folder);
+        return cause == null ? null : TierProblem.unreachable(cause);
     }
 
     /** Returns the figures that the metadata have. */
