@@ -142,8 +142,12 @@ final class Proof {
     private static Message next(Reader reader) {
         Message message = reader.poll(PATIENCE);
         if (message == null) {
+            String cause = reader.waitsFor();
             throw HadronException.of(
-                    Fault.of(ErrorCode.TIMEOUT, "the first record of a duplicate did not arrive"));
+                    Fault.of(
+                            ErrorCode.TIMEOUT,
+                            "the first record of a duplicate did not arrive"
+                                    + (cause == null ? "" : ": " + cause)));
         }
         return message;
     }

@@ -6,6 +6,8 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.SurveyedGroups;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
@@ -24,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads the groups and streams that a connector owns. */
 record Queues(Call call, Document connector) {
@@ -71,11 +74,13 @@ record Queues(Call call, Document connector) {
                 List.of(),
                 pipeline.paused()
                         ? "Its pipeline is paused. Resume it: hadron pipeline resume " + name
-                        : "");
+                        : unreadable(pipeline.problems().stream().filter(Queues::concernsInput)));
     }
 
     private Stored ofSink(long parked, List<TaskRow> rows) {
-        GroupInfo input = group(Owned.INPUT);
+        SurveyedGroups survey =
+                ClientTools.of(call.admin()).causes().group(connector.owned(Owned.INPUT));
+        GroupInfo input = complete(survey.groups().getFirst());
         GroupInfo retried = group(Owned.TASKS);
         long records =
                 total(input, GroupInfo.Totals::acked) + total(retried, GroupInfo.Totals::acked);
@@ -85,7 +90,7 @@ record Queues(Call call, Document connector) {
                         .filter(problem -> !problem.isEmpty())
                         .map(problem -> "A record cannot be parked: " + problem)
                         .findFirst()
-                        .orElse("");
+                        .orElseGet(() -> unreadable(survey.readProblems().values().stream()));
         return new Stored(
                 input.paused() || retried.paused(),
                 new Stored.Counts(records, input.lag() + retried.lag(), parked),
@@ -93,6 +98,18 @@ record Queues(Call call, Document connector) {
                 total(input, GroupInfo.Totals::skipped),
                 rows,
                 obstacle);
+    }
+
+    private static boolean concernsInput(String problem) {
+        return problem.contains("waits for the tier")
+                || problem.contains("cannot be read at offset");
+    }
+
+    private static String unreadable(Stream<String> causes) {
+        return causes.sorted()
+                .findFirst()
+                .map(cause -> "Its input is held up: " + cause)
+                .orElse("");
     }
 
     private static long total(GroupInfo group, ToLongFunction<GroupInfo.Totals> figure) {

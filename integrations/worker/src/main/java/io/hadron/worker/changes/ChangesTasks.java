@@ -20,6 +20,7 @@ import io.hadron.worker.turn.TaskHandler;
 import io.hadron.worker.turn.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -36,6 +37,7 @@ public final class ChangesTasks implements TaskHandler {
     private final RevisionTable table;
     private final ChangeRule rule;
     private final String input;
+    private final StuckInput stuck;
 
     /** A turn that has lost its lease may still run beside its successor. */
     private final ReentrantLock tableLock = new ReentrantLock();
@@ -51,6 +53,7 @@ public final class ChangesTasks implements TaskHandler {
                         config.text("changed", ""),
                         config.text("timeFormat", ""));
         input = scope.document().namespace() + "/" + scope.document().spec().reads();
+        stuck = new StuckInput(scope, input);
         table = new RevisionTable(scope.client(), scope.document().owned(Owned.TABLE));
         planner =
                 new PlanTurns(
@@ -108,7 +111,7 @@ public final class ChangesTasks implements TaskHandler {
 
         long id = inputId();
         List<Long> offsets = new ArrayList<>();
-        boolean behind = false;
+        Map<Integer, Long> behind = new HashMap<>();
         List<PartitionHistory> histories = histories(StartAt.first());
         for (PartitionHistory history : histories) {
             PartitionOffsets partition = history.offsets();
@@ -126,10 +129,13 @@ public final class ChangesTasks implements TaskHandler {
                         null);
             }
             offsets.add(Math.max(offset, partition.lowMark()));
-            behind |= offsets.getLast() != partition.committedEnd();
+            if (offsets.getLast() != partition.committedEnd()) {
+                behind.put(index, offsets.getLast());
+            }
         }
+        stuck.note(behind);
         Place from = Place.at(id, offsets, histories, place.table());
-        if (!behind) {
+        if (behind.isEmpty()) {
             turn.schedule(from.task(), IDLE);
             return;
         }
@@ -196,6 +202,7 @@ public final class ChangesTasks implements TaskHandler {
 
     @Override
     public void close() {
+        stuck.close();
         planner.close();
     }
 }

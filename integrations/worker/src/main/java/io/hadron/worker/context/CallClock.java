@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 
 /**
  * The time that a call has used of its {@code timeout}. It stands still while the call's thread
- * waits for a rate. Thread-safe.
+ * waits for a rate or for the tier. Thread-safe.
  */
 public final class CallClock {
     private static final ScopedValue<CallClock> CURRENT = ScopedValue.newInstance();

@@ -75,7 +75,7 @@ public final class JobTasks implements TaskHandler {
             Scope scope, JobStreams streams, Supplier<Factory> lookup) {
         Document job = scope.document();
         if (StreamSource.NAME.equals(job.spec().get("source"))) {
-            return () -> new StreamSource(streams);
+            return () -> new StreamSource(streams, scope.activity());
         }
         Factory factory = lookup.get();
         return () -> {

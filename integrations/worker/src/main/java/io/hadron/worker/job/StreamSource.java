@@ -7,7 +7,6 @@ import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.admin.StreamMetadata;
-import io.hadron.operations.OperationFailure;
 import io.hadron.operations.job.JobStreams;
 import io.hadron.plugin.Emitter;
 import io.hadron.plugin.Fatal;
@@ -15,9 +14,12 @@ import io.hadron.plugin.Next;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
 import io.hadron.plugin.Splits;
+import io.hadron.worker.context.TieredInput;
+import io.hadron.worker.report.Activity;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -34,12 +36,15 @@ final class StreamSource implements Source {
 
     private static final int ALL_INLINE_BYTES = 12 << 20;
     private static final String INLINE = "=";
+    private static final Duration SILENCE = Duration.ofSeconds(10);
 
     private final HadronClient client;
     private final String stream;
     private final JobStreams streams;
+    private final Activity activity;
 
-    StreamSource(JobStreams streams) {
+    StreamSource(JobStreams streams, Activity activity) {
+        this.activity = activity;
         this.streams = streams;
         client = streams.client();
         stream = streams.job().namespace() + "/" + streams.job().spec().reads();
@@ -118,15 +123,8 @@ final class StreamSource implements Source {
 
     /** An outage of the tier is no fault of the task, so it must not use up the attempts. */
     private @Nullable Message next(Reader reader) {
-        while (true) {
-            try {
-                return streams.next(reader);
-            } catch (OperationFailure late) {
-                if (reader.waitsFor() == null) {
-                    throw late;
-                }
-            }
-        }
+        Message record = TieredInput.next(reader, SILENCE, activity);
+        return record != null ? record : streams.next(reader);
     }
 
     private static byte[] valueOf(Message record) {
