@@ -66,6 +66,44 @@ class NoticeTest {
     }
 
     @Test
+    @Tag("campaign")
+    void theTimeLeftIsThatOfTheOldestWaitingRecord() {
+        broker.stream("shop/two", 2);
+        broker.onProduce = batch -> OnProduce.STORAGE_FULL;
+        Duration limit = Duration.ofHours(1);
+        try (Publisher publisher =
+                client.publisher(
+                        "shop/two", PublisherOptions.defaults().withDeliveryTimeout(limit))) {
+            try {
+                var early = publisher.publishAsync(Event.record("k", "early").partition(0));
+                awaitNotice("trying for another");
+                long since = System.nanoTime();
+                publisher.publishAsync(Event.record("k", "late").partition(1));
+                broker.onProduce =
+                        batch ->
+                                batch.values().contains("late")
+                                        ? OnProduce.STORAGE_FULL
+                                        : OnProduce.APPLY;
+                early.join();
+                notices.clear();
+
+                awaitNotice("trying for another");
+
+                assertThat(secondsLeft())
+                        .isBetween(
+                                limit.minusNanos(System.nanoTime() - since).toSeconds(),
+                                limit.toSeconds() - 1);
+            } finally {
+                broker.onProduce = batch -> OnProduce.APPLY;
+            }
+        }
+    }
+
+    private long secondsLeft() {
+        return Long.parseLong(notices.get(notices.size() - 1).replaceAll(".* another | s$", ""));
+    }
+
+    @Test
     void aTimeLimitOfYearsIsNotCountedDown() {
         broker.onProduce = batch -> OnProduce.STORAGE_FULL;
         PublisherOptions patient =

@@ -156,6 +156,17 @@ final class PartitionQueue {
         }
     }
 
+    /** Returns when the oldest batch got its first record, or the present time if there is none. */
+    long oldestNanos() {
+        lock.lock();
+        try {
+            Batch oldest = full.isEmpty() ? open : full.getFirst();
+            return oldest == null ? System.nanoTime() : oldest.openedNanos();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
      * Removes and returns the oldest full batch.
      *

@@ -73,6 +73,17 @@ final class PartitionSender {
         return attempts.trouble();
     }
 
+    /** Returns the milliseconds until the oldest waiting record times out. */
+    long leftMs() {
+        long openedNanos = queue.oldestNanos();
+        for (Batch batch : inFlight.withLeaving()) {
+            if (!batch.expired() && batch.openedNanos() - openedNanos < 0) {
+                openedNanos = batch.openedNanos();
+            }
+        }
+        return owner.leftMs(openedNanos, attempts.lastSlowedNanos());
+    }
+
     boolean isIdle() {
         return batches.isIdle();
     }

@@ -173,7 +173,7 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
             batches.beginRewind();
             return;
         }
-        long leftMs = owner.leftMs(batch, lastSlowedNanos());
+        long leftMs = owner.leftMs(batch.openedNanos(), lastSlowedNanos());
         long waitMs = Math.max(1, Math.min(leftMs, LONGEST_SERVER_WAIT_MS));
         ProduceRequest request =
                 owner.request(to, waitMs, batch.dependsOnCount() ? partitions : -1);

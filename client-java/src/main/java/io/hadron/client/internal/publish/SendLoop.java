@@ -123,10 +123,10 @@ final class SendLoop {
         };
     }
 
-    /** Returns the milliseconds left to send a batch. */
-    long leftMs(Batch batch, long slowedNanos) {
+    /** Returns the milliseconds left to send a batch that was opened at this time. */
+    long leftMs(long openedNanos, long slowedNanos) {
         long now = System.nanoTime();
-        Duration age = Duration.ofNanos(Math.min(now - batch.openedNanos(), now - slowedNanos));
+        Duration age = Duration.ofNanos(Math.min(now - openedNanos, now - slowedNanos));
         return options.deliveryTimeout().minus(age).toMillis();
     }
 
@@ -316,8 +316,17 @@ final class SendLoop {
             wait.over(succeeded);
         } else {
             succeeded = false;
-            wait.meets(found, options.deliveryTimeout().toMillis() - wait.elapsedMs());
+            wait.meets(found, leastLeftMs());
         }
+    }
+
+    /** Each record has its own time limit, so a wait with some progress can outlast the timeout. */
+    private long leastLeftMs() {
+        long least = options.deliveryTimeout().toMillis();
+        for (PartitionSender sender : active) {
+            least = Math.min(least, sender.leftMs());
+        }
+        return Math.max(0, least);
     }
 
     /** Notes that a batch was acknowledged. */
