@@ -265,6 +265,9 @@ public final class CopyChannel implements PartitionReader {
                 partition.shard().schedule(RETRY_MS, this::dataArrived);
             }
             case ReadResult.TierWait(String what) -> tierWait = what;
+            case ReadResult.Damaged(long offset, _)
+                    when cursor.isInTier() && offset < partition.firstOffset() ->
+                    awaitTrim();
             case ReadResult.Damaged(long offset, String what) when cursor.isInTier() ->
                     failed(Failures.tierDamaged(partition.place(), offset, what));
             case ReadResult.Damaged(long offset, String what) ->
@@ -276,6 +279,30 @@ public final class CopyChannel implements PartitionReader {
         window.giveBack(claimed);
         endDownload();
         pump();
+    }
+
+    /**
+     * The trim of a dense partition is answered before its batches go, so a copy can meet damage in
+     * deleted records. They go soon, unless the batch with the first offset is damaged too.
+     */
+    private void awaitTrim() {
+        waiting = true;
+        tierWait = "a trim is about to delete its damaged records";
+        boolean _ =
+                partition.read(
+                        partition.firstOffset(),
+                        1,
+                        team,
+                        result -> {
+                            if (result instanceof ReadResult.Batches(List<StoredBatch> batches)) {
+                                batches.forEach(batch -> batch.payload().release());
+                            } else if (result
+                                            instanceof ReadResult.Damaged(long offset, String what)
+                                    && partition.isTiered(offset)) {
+                                failed(Failures.tierDamaged(partition.place(), offset, what));
+                            }
+                            partition.shard().schedule(RETRY_MS, this::dataArrived);
+                        });
     }
 
     private void offer(CopyCursor.Step step) {

@@ -1,0 +1,182 @@
+package io.hadron.tier;
+
+import static io.hadron.server.fixture.InProcessBroker.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.StageOutcome;
+import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.backup.restore.Restore;
+import io.hadron.operations.backup.restore.RestoreOptions;
+import io.hadron.operations.backup.run.BackupPlan;
+import io.hadron.operations.backup.run.BackupRun;
+import io.hadron.operations.backup.store.DirectoryStore;
+import io.hadron.operations.link.LinkStatus;
+import io.hadron.operations.tier.TierTrim;
+import io.hadron.operations.tier.TierVerification;
+import io.hadron.operations.tier.TierVerification.Position;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Readers that cannot seek stop at a lost pack, continue after a trim, and report the loss. */
+@Tag("campaign")
+class PastLostPackTest {
+    private static final String STREAM = "default/holed";
+
+    @AutoClose private final TieredCluster cluster = new TieredCluster(1);
+    private final CopySite site = CopySite.of(cluster);
+    @TempDir private Path folder;
+
+    private void create(String offsets) {
+        cluster.apply(
+                "Stream", "holed", "offsets: " + offsets + ", retention: {local: {time: 1s}}");
+        addTwo(0);
+    }
+
+    private void addTwo(int from) {
+        site.publish("holed", from, from + 2, 100);
+        site.awaitOnlyInTier("holed");
+    }
+
+    /** Loses the records 2 and 3 of six. Nothing has read them, so no cache has them. */
+    private void loseTheMiddle() throws IOException {
+        List<Path> earlier = cluster.packs();
+        addTwo(2);
+        List<Path> lost = cluster.packs().stream().filter(pack -> !earlier.contains(pack)).toList();
+        addTwo(4);
+        for (Path pack : lost) {
+            Files.delete(pack);
+        }
+    }
+
+    private void trimAsAdvised() {
+        var check = new TierVerification(site, STREAM, new Position(0, 0)).run((_, _, _) -> true);
+        TierTrim.before(
+                site, STREAM, new Position(0, check.json().damaged().getLast().end()), _ -> {});
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spaced", "dense"})
+    void aPipelineContinues(String offsets) throws IOException {
+        create(offsets);
+        loseTheMiddle();
+        cluster.apply("Pipeline", "p", "input: holed, start: first, stages: [{name: a}]");
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        try (var _ =
+                cluster.client()
+                        .stage("p", "a")
+                        .handle(task -> {
+                            seen.add(task.root().id());
+                            return StageOutcome.done();
+                        })) {
+            patiently()
+                    .until(
+                            this::pipeline,
+                            now ->
+                                    now.instances().done() == 2
+                                            && now.problems().toString().contains(".pack"));
+
+            trimAsAdvised();
+
+            patiently()
+                    .until(
+                            this::pipeline,
+                            now ->
+                                    now.instances().done() == 4
+                                            && !now.problems().toString().contains(".pack"));
+            assertThat(seen).containsExactlyInAnyOrder("0", "1", "4", "5");
+            assertThat(pipeline().instances().lost()).isEqualTo(2);
+        }
+    }
+
+    private PipelineInfo pipeline() {
+        return site.admin().pipelines().describe("p");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spaced", "dense"})
+    void aMirrorContinues(String offsets) throws IOException {
+        create(offsets);
+        loseTheMiddle();
+        try (var other = new TieredCluster(1)) {
+            other.apply("Link", "home", "url: '" + cluster.url() + "'");
+            other.apply("Stream", "holed", "offsets: " + offsets + ", mirror: {link: home}");
+            patiently()
+                    .until(
+                            () -> LinkStatus.of(other, "home").getFirst(),
+                            row -> String.valueOf(row.problem()).contains(".pack"));
+            List<String> expected = new ArrayList<>(CopySite.of(other).read("holed", 2));
+
+            trimAsAdvised();
+
+            Long end = site.local("holed").end();
+            patiently()
+                    .until(
+                            () -> LinkStatus.of(other, "home").getFirst(),
+                            row -> end.equals(row.end()) && row.lostOffsets() == 2);
+            expected.addAll(site.read("holed", 2));
+            assertThat(CopySite.of(other).read("holed", 4)).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spaced", "dense"})
+    void aBackupContinues(String offsets) throws Exception {
+        create(offsets);
+        backUp();
+        loseTheMiddle();
+        assertThatThrownBy(this::backUp).hasMessageContaining(".pack");
+
+        trimAsAdvised();
+
+        backUp();
+        assertThat(site.said())
+                .anyMatch(line -> line.contains("2 offsets of " + STREAM + " were lost"));
+        try (var store = new DirectoryStore(folder)) {
+            Restore.run(
+                    site,
+                    store,
+                    new RestoreOptions(
+                            null,
+                            List.of(STREAM),
+                            "default/restored",
+                            null,
+                            false,
+                            false,
+                            null,
+                            true));
+        }
+        assertThat(site.read("restored", 2)).isEqualTo(site.read("holed", 2));
+    }
+
+    @Test
+    void aTrimIntoTheLostPackIsNotEnough() throws IOException {
+        create("dense");
+        loseTheMiddle();
+
+        TierTrim.before(site, STREAM, new Position(0, 3), _ -> {});
+
+        assertThatThrownBy(this::backUp).hasMessageContaining(".pack");
+    }
+
+    private void backUp() throws Exception {
+        var plan = new BackupPlan(List.of(STREAM), BackupPlan.FULL_EVERY, null);
+        try (var run =
+                new BackupRun(
+                        site, () -> new DirectoryStore(folder), plan, InstantSource.system())) {
+            run.once(_ -> {});
+        }
+    }
+}
