@@ -71,7 +71,7 @@ final class TierFindings {
                                     .at(object, subject + " is damaged in " + cause + ".")
                                     .criticalIf(true)
                                     .advise(
-                                            "Put the file back, from a copy or an older version in the bucket. Consumers, mirrors and backups stop at its offsets until then. If it is lost, the check names a way past it.",
+                                            "Put the file back, from a copy or an older version in the bucket. Consumers, mirrors and backups stop at its offsets until then. If it is lost, hadron tier verify names a way past it.",
                                             "hadron tier verify " + first.stream());
                     case "conflict" ->
                             Kind.TIER_CONFLICT

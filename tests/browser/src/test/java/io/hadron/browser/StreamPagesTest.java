@@ -54,6 +54,19 @@ class StreamPagesTest extends OrdersTest {
     }
 
     @Test
+    void theNameOfAPackDoesNotHideItsDamage() {
+        answer(
+                "/tier\\?",
+                """
+                [{"stream":"s","partition":0,"first":0,"tierEnd":7,"tierBytes":2048,
+                  "problem":"the tier's file c/2/0/7-1-f.pack is missing (offsets 0 to 6)"}]
+                """);
+        open("/streams/" + orders);
+        chooseTab("Tier");
+        assertThat(page.getByTitle("c/2/0/7-1-f.pack")).containsText("a pack is missing");
+    }
+
+    @Test
     void followingResumesWithoutAGapAndSkipsAheadInAFlood() {
         define("Group", "billing", "stream: orders");
         open("/streams/" + orders);
