@@ -25,7 +25,7 @@ function sizeColumn(title, field) {
  */
 function problemCell({ problem }) {
   if (!problem) return html`<span class="muted">None</span>`;
-  const brief = problem.replace(/the (tier's file|pack) \S+\.pack/, 'a pack');
+  const brief = problem.replace(/\S+\.pack/, '…');
   return html`<span title=${visible(problem)}><${State} tone="bad" /> <${Text} value=${brief} /></span>`;
 }
 

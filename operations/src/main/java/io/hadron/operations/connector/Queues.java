@@ -74,7 +74,7 @@ record Queues(Call call, Document connector) {
                 List.of(),
                 pipeline.paused()
                         ? "Its pipeline is paused. Resume it: hadron pipeline resume " + name
-                        : unreadable(pipeline.problems().stream().filter(Queues::concernsInput)));
+                        : heldUp("Its pipeline", pipeline.problems().stream()));
     }
 
     private Stored ofSink(long parked, List<TaskRow> rows) {
@@ -90,7 +90,8 @@ record Queues(Call call, Document connector) {
                         .filter(problem -> !problem.isEmpty())
                         .map(problem -> "A record cannot be parked: " + problem)
                         .findFirst()
-                        .orElseGet(() -> unreadable(survey.readProblems().values().stream()));
+                        .orElseGet(
+                                () -> heldUp("Its input", survey.readProblems().values().stream()));
         return new Stored(
                 input.paused() || retried.paused(),
                 new Stored.Counts(records, input.lag() + retried.lag(), parked),
@@ -100,15 +101,10 @@ record Queues(Call call, Document connector) {
                 obstacle);
     }
 
-    private static boolean concernsInput(String problem) {
-        return problem.contains("waits for the tier")
-                || problem.contains("cannot be read at offset");
-    }
-
-    private static String unreadable(Stream<String> causes) {
+    private static String heldUp(String subject, Stream<String> causes) {
         return causes.sorted()
                 .findFirst()
-                .map(cause -> "Its input is held up: " + cause)
+                .map(cause -> subject + " is held up: " + cause)
                 .orElse("");
     }
 

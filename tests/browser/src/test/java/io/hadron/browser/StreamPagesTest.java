@@ -63,7 +63,7 @@ class StreamPagesTest extends OrdersTest {
                 """);
         open("/streams/" + orders);
         chooseTab("Tier");
-        assertThat(page.getByTitle("c/2/0/7-1-f.pack")).containsText("a pack is missing");
+        assertThat(page.getByTitle("c/2/0/7-1-f.pack")).containsText("file … is missing");
     }
 
     @Test
