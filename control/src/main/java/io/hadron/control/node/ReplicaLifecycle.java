@@ -16,11 +16,11 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
+import io.hadron.core.replication.CommittedPrefix;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.StopReason;
 import io.hadron.core.replication.TermKind;
-import io.hadron.core.tier.RowRules;
 import io.hadron.storage.StoreOp;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +123,7 @@ final class ReplicaLifecycle {
                             new ReplicaSet(group.establishedReplicas()),
                             new ReplicaSet(group.learners()),
                             told.kind(),
-                            RowRules.prefixOf(group.tier()));
+                            CommittedPrefix.of(group.tier()));
             if (log.isToBeDropped(designation)) {
                 beginAnew(told);
             } else if (!hasForgottenOwnTerm(log, group)) {

@@ -42,11 +42,11 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.partition.PartitionLimits;
+import io.hadron.core.replication.CommittedPrefix;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.TermKind;
-import io.hadron.core.tier.RowRules;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.Store;
@@ -431,7 +431,7 @@ public final class Trio {
                         established,
                         learners,
                         TermKind.of(spec),
-                        RowRules.prefixOf(tier == null ? null : tier.row));
+                        CommittedPrefix.of(tier == null ? null : tier.row));
         up.values().forEach(node -> node.partition.log().designated(designation));
         pass(Duration.ofSeconds(1));
     }

@@ -1,5 +1,8 @@
 package io.hadron.core.replication;
 
+import io.hadron.core.tier.TierRow;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A committed part of a log that is also kept outside the replicas, and so outlives them.
  *
@@ -8,6 +11,13 @@ package io.hadron.core.replication;
  */
 public record CommittedPrefix(long end, long lastTerm, long witnessTerm) {
     public static final CommittedPrefix NONE = new CommittedPrefix(0, 0, 0);
+
+    /** Returns the part of the log that the packs prove to be committed. */
+    public static CommittedPrefix of(@Nullable TierRow row) {
+        return row == null || row.newest() == null
+                ? NONE
+                : new CommittedPrefix(row.tierEnd(), row.lastTerm(), row.newest().name().term());
+    }
 
     /**
      * Whether the log has a deposed leader's entry in place of the last one. An entry of a term

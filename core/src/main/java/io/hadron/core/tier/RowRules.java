@@ -1,8 +1,5 @@
 package io.hadron.core.tier;
 
-import io.hadron.core.replication.CommittedPrefix;
-import org.jspecify.annotations.Nullable;
-
 /**
  * How a leader reads and changes its {@link TierRow}. While a row is <em>open</em>, records are
  * deleted only by a change of the row. Otherwise each leader trims by itself, as without a tier.
@@ -104,13 +101,6 @@ public final class RowRules {
     public static long paddedEnd(TierRow row, long lastTerm) {
         PackRef newest = row.newest();
         return newest != null && lastTerm > newest.name().term() ? row.tierEnd() : row.paddedEnd();
-    }
-
-    /** Returns the part of the log that the packs prove to be committed. */
-    public static CommittedPrefix prefixOf(@Nullable TierRow row) {
-        return row == null || row.newest() == null
-                ? CommittedPrefix.NONE
-                : new CommittedPrefix(row.tierEnd(), row.lastTerm(), row.newest().name().term());
     }
 
     public static TierRow padded(TierRow row, long end) {
