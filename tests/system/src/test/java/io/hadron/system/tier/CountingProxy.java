@@ -34,7 +34,11 @@ final class CountingProxy implements AutoCloseable {
 
     private final ServerSocket listener =
             new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** Virtual threads would take the carriers of the clients whose latency is measured. */
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(Thread.ofPlatform().name("proxy-", 0).daemon().factory());
+
     private final int target;
 
     CountingProxy(int target) throws IOException {

@@ -194,6 +194,7 @@ class TierBarsTest {
             cluster.proxy.delay = Duration.ofMillis(50);
             var old = lab.reader(STREAM).from(StartAt.first());
             long rate = beside(group, "old reads", old, count * PARTITIONS, Integer.MAX_VALUE);
+            beside(group, "old reads", old, count * PARTITIONS, 50 * PER_MIB);
             // The same load without the tier shows what the shared processors alone cost.
             var local = status(STREAM).getFirst().local();
             var recent = lab.reader(STREAM).partitions(0).from(StartAt.offset(local.first()));
