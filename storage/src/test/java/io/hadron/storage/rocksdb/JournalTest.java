@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +78,9 @@ class JournalTest {
     void onlyReadersOfNewChangesMakeTheDatabaseCatchUp() throws Exception {
         withoutPeriods(Fixture.MIB);
         try (RocksStore store = fixture.create()) {
+            // The first pass of each of these threads makes the database catch up too.
+            awaitParked("hadron-storage-files", FileKeeper.class);
+            awaitParked("hadron-storage-reclaim", Reclaimer.class);
             fixture.append(store, 2, Backlog.MOST_COMMITS, 100);
             fixture.write(store, new StoreOp.PutState(1, KEY, KEY));
             assertThat(store.journalMetrics().engineWrites()).isEqualTo(1);
@@ -89,6 +93,19 @@ class JournalTest {
             var inCompletion = new FutureTask<>(() -> store.getState(1, KEY));
             store.submit(new StoreWrite(List.of(new StoreOp.ClearState(1)), inCompletion::run));
             assertThat(inCompletion.get()).isNull();
+        }
+    }
+
+    private static void awaitParked(String name, Class<?> owner) {
+        List<Thread> threads =
+                Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().equals(name))
+                        .toList();
+        assertThat(threads).isNotEmpty();
+        for (Thread thread : threads) {
+            Patience.await()
+                    .until(() ->
+                            !thread.isAlive() || owner.isInstance(LockSupport.getBlocker(thread)));
         }
     }
 
