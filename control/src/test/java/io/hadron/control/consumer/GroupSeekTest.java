@@ -7,6 +7,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.consumer.ConsumerLimits;
 import io.hadron.core.partition.AckLevel;
+import io.hadron.core.replication.ReplicationInput;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.FailureCause;
 import io.hadron.proto.batch.RecordHeader;
@@ -43,6 +44,28 @@ class GroupSeekTest extends OnePartition {
     void aSeekThatDropsDelayedMessagesTakesOneRequest() throws Exception {
         try (PartitionBench bench = backlog()) {
             assertThat(ask(bench, false)).isInstanceOf(SeekReport.class);
+        }
+    }
+
+    @Test
+    void aSeekReachesTheEndInTheTurnOfItsCommit() throws Exception {
+        try (PartitionBench bench = backlog()) {
+            AtomicReference<Object> answer = new AtomicReference<>();
+            var seek =
+                    new GroupSeek(
+                            bench.consumers, GROUP, false, Reply.of(answer::set, answer::set));
+            var _ = bench.produce(1, 10, AckLevel.MAJORITY, BATCHES);
+            bench.on(() -> {
+                var log = bench.partition.log();
+                log.step(new ReplicationInput.Persisted(log.endOffset()));
+                // The search is late at once, so the group moves in this turn.
+                bench.clock.now =
+                        StreamClock.of(() -> Instant.ofEpochMilli(nowMs.addAndGet(3_000)));
+                seek.to(log.committedEnd());
+                bench.clock.now = StreamClock.of(() -> Instant.ofEpochMilli(nowMs.get()));
+            });
+            bench.until(() -> answer.get() != null);
+            assertThat(answer.get()).isInstanceOf(SeekReport.class);
         }
     }
 
