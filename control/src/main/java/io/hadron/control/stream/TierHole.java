@@ -89,8 +89,8 @@ final class TierHole {
     }
 
     /**
-     * Whether a term is that of the pack or later, with no forced recovery of the controller
-     * between them.
+     * Returns true if the term is at least the uploader's term, with no forced recovery of the
+     * controller between them.
      */
     static boolean followsWithoutLoss(long term, PackName pack) {
         return term >= pack.term()

@@ -20,8 +20,8 @@ public record CommittedPrefix(long end, long lastTerm, long witnessTerm) {
     }
 
     /**
-     * Whether the log has a deposed leader's entry in place of the last one. An entry of a term
-     * after the witness is the padding of an earlier recovery.
+     * Returns true if the log has a deposed leader's entry at the last offset of this prefix. An
+     * entry of a term after the witness is the padding of an earlier recovery.
      */
     boolean contradicts(ReplicaLog log) {
         if (lastTerm == 0 || end <= log.committedEnd() || end > log.endOffset()) {
