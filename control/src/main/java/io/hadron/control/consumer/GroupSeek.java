@@ -260,8 +260,6 @@ public final class GroupSeek {
                         .setUnread(
                                 damaged + Math.max(0, target - delays.nextUnread(report, searched)))
                         .build();
-        // The machine hears of the end only once a turn.
-        controller.leader().step(new ConsumerInput.LogAdvanced(partition.log().committedEnd()));
         GroupOperations.change(
                 controller,
                 new ConsumerInput.Seek(group, target, keepsDelayed, ahead),

@@ -168,6 +168,13 @@ final class LeadingMachine {
     /** Takes an input; the reply comes on this shard when the outcome is durable. */
     void step(ConsumerInput input, ConsumerReply reply) {
         shard.checkThread();
+        if (input instanceof ConsumerInput.Seek
+                || input instanceof ConsumerInput.GroupConfigured
+                || input instanceof ConsumerInput.InstallProgress) {
+            // The committed end limits a group's new position, and the machine otherwise learns it
+            // only once a turn.
+            step(new ConsumerInput.LogAdvanced(partition.log().committedEnd()));
+        }
         if (!leading) {
             reply.lost(notLeading());
             return;

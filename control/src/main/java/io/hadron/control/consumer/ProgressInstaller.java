@@ -108,8 +108,6 @@ public record ProgressInstaller(
                                     + " do not fit the heap; raise HADRON_HEAP"));
         } else {
             boolean trimmed = entry.hasOldest() && entry.getOldest() < partition.firstOffset();
-            // The machine hears of the end only once a turn.
-            leader.leader().step(new ConsumerInput.LogAdvanced(partition.log().committedEnd()));
             copyPause(leader, group.id(), entry.getPaused());
             GroupOperations.change(
                     leader,

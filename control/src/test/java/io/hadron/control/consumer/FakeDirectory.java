@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 /** Groups as a test defines them. Dead letters find no way out unless the test makes one. */
 final class FakeDirectory implements GroupDirectory {
     final Map<ObjectId, GroupSettings> groups = new ConcurrentHashMap<>();
+    volatile long start;
     volatile LetterBox deadLetters =
             (target, call) -> {
                 call.release().run();
@@ -43,7 +44,7 @@ final class FakeDirectory implements GroupDirectory {
     public void groupsOf(
             StreamController partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
         groups.forEach((group, settings) ->
-                then.accept(new ConsumerInput.GroupConfigured(group, 1, settings, 0)));
+                then.accept(new ConsumerInput.GroupConfigured(group, 1, settings, start)));
     }
 
     @Override

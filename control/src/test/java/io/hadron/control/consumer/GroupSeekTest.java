@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.consumer.ConsumerLimits;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.proto.ErrorCode;
@@ -66,6 +67,23 @@ class GroupSeekTest extends OnePartition {
             });
             bench.until(() -> answer.get() != null);
             assertThat(answer.get()).isInstanceOf(SeekReport.class);
+        }
+    }
+
+    @Test
+    void aNewGroupStartsAtTheEndInTheTurnOfItsCommit() throws Exception {
+        try (PartitionBench bench = backlog()) {
+            ObjectId late = new ObjectId(GROUP.value() + 1);
+            var _ = bench.produce(1, 10, AckLevel.MAJORITY, BATCHES);
+            bench.on(() -> {
+                var log = bench.partition.log();
+                log.step(new ReplicationInput.Persisted(log.endOffset()));
+                bench.directory.start = log.committedEnd();
+                bench.directory.groups.put(late, settings(false));
+                bench.consumers.configure();
+            });
+            assertThat(bench.ask(() -> bench.consumers.machine().report(late).head()))
+                    .isEqualTo(bench.directory.start);
         }
     }
 
