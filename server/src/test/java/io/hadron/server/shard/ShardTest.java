@@ -1,6 +1,7 @@
 package io.hadron.server.shard;
 
 import static io.hadron.fixtures.time.Patience.await;
+import static io.hadron.server.shard.RestingShards.awaitRest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,16 +33,12 @@ class ShardTest {
     @BeforeEach
     void start() {
         shard.start();
-        awaitRest();
+        awaitRest(shard);
     }
 
     @AfterEach
     void stop() throws InterruptedException {
         shard.close();
-    }
-
-    private void awaitRest() {
-        await().pollInterval(1, TimeUnit.MILLISECONDS).until(() -> !shard.isBusy());
     }
 
     private static String thread() {
@@ -79,7 +76,7 @@ class ShardTest {
         shard.executeHere(() -> steps.add(thread()));
         assertThat(steps).isEmpty();
         gate.countDown();
-        awaitRest();
+        awaitRest(shard);
         assertThat(steps).containsExactly("first", "the shard");
     }
 
@@ -109,7 +106,7 @@ class ShardTest {
     @Test
     void aTimerSetDuringSuchATurnIsNotOverslept() throws Exception {
         shard.execute(() -> shard.schedule(3_600_000, () -> {}));
-        awaitRest();
+        awaitRest(shard);
         CompletableFuture<String> rung = new CompletableFuture<>();
         shard.executeHere(() -> shard.schedule(5, () -> rung.complete(thread())));
         assertThat(rung.get(30, TimeUnit.SECONDS)).isEqualTo("the shard");

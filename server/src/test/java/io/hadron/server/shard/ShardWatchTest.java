@@ -1,6 +1,6 @@
 package io.hadron.server.shard;
 
-import static io.hadron.fixtures.time.Patience.await;
+import static io.hadron.server.shard.RestingShards.awaitRest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.storage.memory.MemoryDisk;
@@ -40,7 +40,8 @@ class ShardWatchTest {
     }
 
     private void awaitIdle() {
-        await().until(() -> !one.isBusy() && !two.isBusy());
+        awaitRest(one);
+        awaitRest(two);
     }
 
     @AfterEach
