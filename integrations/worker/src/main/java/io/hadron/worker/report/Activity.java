@@ -153,6 +153,9 @@ public final class Activity {
                 troubles.values().stream()
                         .max(Comparator.comparing(Trouble::health))
                         .orElse(new Trouble(Report.Health.RUNNING, ""));
+        // These come first, so that the counters are never older than the records or the note.
+        long done = records.sum();
+        String shown = note;
         Map<String, Long> counts = new TreeMap<>();
         counters.forEach(
                 (counter, count) -> counts.merge(scrubber.line(counter), count, Long::sum));
@@ -163,8 +166,8 @@ public final class Activity {
                 id,
                 worst.health(),
                 worst.error(),
-                scrubber.line(note),
-                records.sum(),
+                scrubber.line(shown),
+                done,
                 throttledMs.sum(),
                 lastProgressMs,
                 counts,
