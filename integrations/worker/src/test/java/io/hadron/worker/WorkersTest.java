@@ -11,7 +11,9 @@ import io.hadron.plugin.Context;
 import io.hadron.plugin.Listener;
 import io.hadron.plugin.ListenerFactory;
 import io.hadron.worker.context.Timing;
+import io.hadron.worker.turn.Slots;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -155,6 +157,8 @@ class WorkersTest extends WithWorkers {
                         work.name().equals("blocker")
                                 && work.tasks().stream().anyMatch(task -> task.id().equals("s0")));
         await("a waiting task", () -> group().counts().inFlight() == 1);
+        // The runner counts the age of a task only from when it has polled it.
+        await("its wait for the slot", WorkersTest::waitsForASlot);
         tenant.client().admin().pause(tenant.document("c").group());
         int reports = tenant.reports().size();
         await("time to pass", () -> tenant.reports().size() > reports + 2);
@@ -162,6 +166,15 @@ class WorkersTest extends WithWorkers {
         gate.countDown();
         await("its return", () -> group().counts().inFlight() == 0);
         assertThat(calls).hasValue(before);
+    }
+
+    private static boolean waitsForASlot() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(each -> each.getKey().getName().equals("worker-turn-c"))
+                .flatMap(each -> Arrays.stream(each.getValue()))
+                .anyMatch(frame ->
+                        frame.getClassName().equals(Slots.class.getName())
+                                && frame.getMethodName().equals("acquire"));
     }
 
     @Test
@@ -265,6 +278,8 @@ class WorkersTest extends WithWorkers {
         awaitCalls(1);
         Thread closing = Thread.ofPlatform().start(worker::close);
         await("the drain", () -> tenant.reports().getLast().state() == Report.State.DRAINING);
+        // The report can show the drain before the runners have stopped taking tasks.
+        await("the wait for the turn", () -> closing.getState() == Thread.State.TIMED_WAITING);
         gate.countDown();
         closing.join();
         awaitOutput("w1");
