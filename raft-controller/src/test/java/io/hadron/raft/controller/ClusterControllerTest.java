@@ -315,6 +315,7 @@ class ClusterControllerTest {
             assertThat(controller.awaitReady(Duration.ofSeconds(30))).isTrue();
             assertThat(controller.submit(Wishes.nodeStarted(1)).toCompletableFuture().get())
                     .isInstanceOf(SubmitResult.Unknown.class);
+            ControllerCluster.await("the fatal error", () -> !fatal.isEmpty());
             assertThat(fatal)
                     .singleElement()
                     .hasToString("java.lang.IllegalStateException: planned");

@@ -32,6 +32,7 @@ class ControllerClusterTest {
     @Test
     void aClusterGrowsFromOneNodeAndShrinks() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 3, 1)) {
+            cluster.assertEqualStates();
             assertThat(cluster.controller(2).members())
                     .extracting(ControllerMember::role)
                     .containsExactly(

@@ -253,7 +253,7 @@ class ControllerFaultTest {
     @Test
     void aLeaderThatIsCutOffAnswersNothingOld() throws Exception {
         try (Wires wires = new Wires();
-                ControllerCluster cluster = three()) {
+                ControllerCluster cluster = ControllerCluster.of(dir, Timing.CLUSTER, 3, 0)) {
             int old = cluster.leader();
             List<Integer> others = cluster.others(old);
             wires.cut(old, others);

@@ -84,7 +84,9 @@ class ControllerLagTest {
     void aNodeAtTheBorderOfTheLogCatchesUp(int gone) throws Exception {
         // So large that nothing but a new term begins a new file, and whole files are dropped.
         SegmentSize.set(segmentBytes);
-        try (ControllerCluster cluster = ControllerCluster.of(dir, SHORT_LOG, 3, 0)) {
+        // An unplanned election would shift the indexes.
+        Timing calm = new Timing(Duration.ofSeconds(1), Duration.ofSeconds(10), 10, 5);
+        try (ControllerCluster cluster = ControllerCluster.of(dir, calm, 3, 0)) {
             int behind = cluster.follower();
             int old = cluster.leader();
             cluster.run(old, new AllocateProducerIds(1));

@@ -9,6 +9,7 @@ import io.hadron.core.cluster.controller.ControllerMember.MemberRole;
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ClusterController;
+import io.hadron.raft.ControllerConfig.Timing;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -146,7 +147,7 @@ class ControllerPromotionTest {
                 Cut cut = new Cut()) {
             cut.whenJointIsTakenBy(3);
             var demotion = falter(cluster, cut, 3, ClusterController::demote);
-            timeoutsPass();
+            timeoutsPass(ControllerCluster.QUICK);
             cluster.assertNothingFatal();
             cut.mend();
             done(demotion);
@@ -161,26 +162,26 @@ class ControllerPromotionTest {
                 Cut cut = new Cut()) {
             cut.only(3);
             done(cluster.controller(cluster.leader()).demote(new NodeId(3)));
-            timeoutsPass();
+            timeoutsPass(ControllerCluster.QUICK);
             cluster.assertNothingFatal();
             cut.mend();
             goesOn(cluster, MemberRole.LISTENER);
         }
     }
 
-    private static void timeoutsPass() throws Exception {
-        long end = System.nanoTime() + 8 * ControllerCluster.QUICK.electionTimeout().toNanos();
+    private static void timeoutsPass(Timing timing) throws Exception {
+        long end = System.nanoTime() + 8 * timing.electionTimeout().toNanos();
         await("some election timeouts", () -> System.nanoTime() > end);
     }
 
     @Test
     void aListenerThatHearsNothingDisturbsNobody() throws Exception {
-        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 2, 1);
+        try (ControllerCluster cluster = ControllerCluster.of(dir, Timing.CLUSTER, 2, 1);
                 Cut cut = new Cut()) {
             int leader = cluster.leader();
             long term = term(cluster, leader);
             cut.only(3);
-            timeoutsPass();
+            timeoutsPass(Timing.CLUSTER);
             cluster.run(leader, new AllocateProducerIds(1));
             cut.mend();
             goesOn(cluster, MemberRole.LISTENER);

@@ -14,6 +14,7 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.raft.ControllerConfig.Mode;
+import io.hadron.raft.ControllerConfig.Timing;
 import io.hadron.raft.ControllerStartException;
 import io.hadron.raft.ControllerStartException.Reason;
 import io.hadron.raft.controller.ForcedController.Others;
@@ -104,8 +105,8 @@ class ForcedControllerTest {
 
             // The two that were given up are a majority, as far as they know.
             cluster.stop(2);
-            cluster.start(1, Mode.RESTART);
-            cluster.start(3, Mode.RESTART);
+            cluster.start(1, Mode.RESTART, Timing.CLUSTER);
+            cluster.start(3, Mode.RESTART, Timing.CLUSTER);
             int theirs = cluster.leader();
             cluster.run(theirs, Wishes.apply("r3", Wishes.stream("theirs", 1)));
             cluster.start(2, Mode.RESTART);

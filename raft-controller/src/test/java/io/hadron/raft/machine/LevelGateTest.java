@@ -73,7 +73,7 @@ class LevelGateTest {
 
     @Test
     void theCommandEntersTheLogOnlyWhenAllMembersKnowTheLevel() throws Exception {
-        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 2, 0)) {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 2, 0)) {
             cluster.run(1, started(1, 2, 2));
             cluster.run(1, started(2, 1, 1));
             for (int node = 1; node <= 2; node++) {
