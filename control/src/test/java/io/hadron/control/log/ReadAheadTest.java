@@ -151,6 +151,7 @@ class ReadAheadTest {
         ReplicaLog log = lead(sizes);
         report(log, 1);
         until(() -> reads.size() == 1);
+        on(shard::stopClock); // without acks, the leader begins a new session after a second
         read(0);
         until(() -> reads.size() == ReadLane.PARTS && !entries().isEmpty());
         assertThat(services.ahead().takenBytes())

@@ -52,6 +52,7 @@ class StateSenderTest {
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
     private final List<PeerPayload.StatePart> parts = new CopyOnWriteArrayList<>();
     private final AtomicBoolean taking = new AtomicBoolean(true);
+    private volatile long queuedBytes;
     private final AtomicInteger arrived = new AtomicInteger();
     private volatile @Nullable ReplicaLog log;
     private final AtomicLong patienceMs = new AtomicLong(20_000);
@@ -70,6 +71,11 @@ class StateSenderTest {
 
     /** The other node: confirms what comes while it takes anything. */
     private final class Wire implements PeerPort {
+        @Override
+        public long waitingBytes(NodeId peer) {
+            return queuedBytes;
+        }
+
         @Override
         public void send(NodeId to, long group, PeerMessage message, List<Payload> payload) {
             sent.add(message);
@@ -281,11 +287,13 @@ class StateSenderTest {
 
     @Test
     void whatWasLostIsSentAgain() {
-        patienceMs.set(2_000);
+        patienceMs.set(4_000);
+        queuedBytes = 1; // nothing is sent again while bytes wait for the connection
         ReplicaLog log = trimmed(12 * MIB);
         stall(log);
         parts.clear();
         taking.set(true);
+        queuedBytes = 0;
         until(this::isWhole);
         assertThat(parts.getFirst().part()).isZero();
         assertStateArrived();

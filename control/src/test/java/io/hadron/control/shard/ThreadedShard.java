@@ -15,6 +15,7 @@ public final class ThreadedShard extends Shard implements AutoCloseable {
     private final Consumer<Throwable> onDefect;
     private final Thread thread;
     private volatile boolean stopped;
+    private volatile Long stoppedNanos;
     private boolean borrowed;
     private long progress;
 
@@ -64,7 +65,13 @@ public final class ThreadedShard extends Shard implements AutoCloseable {
 
     @Override
     public long nanoTime() {
-        return System.nanoTime();
+        Long stoppedAt = stoppedNanos;
+        return stoppedAt == null ? System.nanoTime() : stoppedAt;
+    }
+
+    /** Keeps further timers from becoming due. Only on the shard's thread. */
+    public void stopClock() {
+        stoppedNanos = System.nanoTime();
     }
 
     @Override
