@@ -71,15 +71,19 @@ class FullDiskTest {
 
     @Test
     void waterMarksComeBeforeTheFullDiskAndRetentionMakesRoom() throws Exception {
-        try (RocksStore store =
-                open(
-                        new StorageSpace(
-                                4 * Fixture.MIB,
-                                30 * Fixture.MIB,
-                                45 * Fixture.MIB,
-                                Duration.ofMillis(10)))) {
+        var marks =
+                new StorageSpace(
+                        4 * Fixture.MIB, 30 * Fixture.MIB, 45 * Fixture.MIB, Duration.ofMillis(10));
+        try (RocksStore store = open(marks)) {
             while (store.health().space() != SpaceState.FULL) {
                 fixture.append(store, 1, 1, 100_000);
+                // The appends must not pass a mark before the store's timer has seen it.
+                Patience.await()
+                        .pollInSameThread()
+                        .pollDelay(Duration.ZERO)
+                        .until(() ->
+                                store.health().space()
+                                        == marks.stateFor(disk.root().toFile().getUsableSpace()));
             }
             Patience.await()
                     .untilAsserted(
