@@ -120,6 +120,11 @@ class TierStatusTest {
         fill("resting", 3, 3);
         awaitTiered("single");
         awaitTiered("resting");
+        // A mark from before the upload may still show. A change of the stream removes it at once.
+        CLUSTER.apply(
+                "Stream",
+                "resting",
+                "partitions: 3, replicas: 3, maxRecordSize: 64KiB, retention: {local: {time: 1s}}");
         CLUSTER.awaitDormant("resting");
         ObjectRef resting = new ObjectRef("Stream", "default", "resting");
         List<TierPartition> before = awaitTiered("resting");

@@ -45,6 +45,8 @@ class QueuedOutputTest {
 
         reading.complete(null);
         await().until(() -> read.toString(UTF_8).endsWith("in time\n"));
+        // The notice fills the queue until its write has returned.
+        assertThat(output.awaitWritten(Duration.ofMinutes(1))).isTrue();
         log.print("later\n");
         assertThat(output.awaitWritten(Duration.ofMinutes(1))).isTrue();
         assertThat(read.toString(UTF_8).lines())

@@ -316,7 +316,7 @@ class HostileFramesTest {
             }
         }
         Patience.await().until(() -> server.connections() == 0);
-        assertThat(server.inboundBytes()).isZero();
+        Patience.await().untilAsserted(() -> assertThat(server.inboundBytes()).isZero());
         try (WireClient client = connect(true)) {
             client.send(FrameKind.REQUEST, Method.PRODUCE, 1, null, new byte[7]);
             assertThat(client.read().payload()).hasSize(7);
