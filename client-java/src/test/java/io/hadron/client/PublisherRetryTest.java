@@ -113,7 +113,8 @@ class PublisherRetryTest {
     @Tag("slow")
     void expiryWithoutAnswerIsUnknownAndLaterBatchesWork() throws Exception {
         broker.onProduce = p -> OnProduce.IGNORE;
-        Publisher publisher = client.publisher("shop/one", within(Duration.ofMillis(300)));
+        // The next record must succeed within this time too.
+        Publisher publisher = client.publisher("shop/one", within(Duration.ofSeconds(3)));
         HadronException error = failureOf(publisher.publishAsync(Event.record("k", "lost")));
         assertThat(error).isInstanceOf(HadronException.TimedOut.class);
         assertThat(error.outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);

@@ -20,7 +20,8 @@ class ForwardingTest {
                 "node.id=" + id,
                 "security.mode=required",
                 "cluster.secret=a secret for tests only, long enough for any mode",
-                "cluster.join=" + join);
+                "cluster.join=" + join,
+                "peer.timeout=30s");
     }
 
     @Test

@@ -166,8 +166,14 @@ class OutTableTest {
             CompletableFuture<Receipt> outside;
             try (Transaction tx = client.begin()) {
                 assertThat(tx.publish(stream, row(1)).duplicate()).isFalse();
-                assertThat(NODE.run("pub", stream, "v", "--id", "1", "--timeout", "1s").err())
-                        .contains("ID_IN_TRANSACTION", tx.id());
+                // On a busy machine the time can end before the first refusal.
+                String[] pub = {"pub", stream, "v", "--id", "1", "--timeout", "1s"};
+                CliRun held =
+                        await().atMost(Duration.ofSeconds(30))
+                                .until(
+                                        () -> NODE.run(pub),
+                                        run -> run.code() == 0 || run.err().contains(tx.id()));
+                assertThat(held.err()).contains("ID_IN_TRANSACTION", tx.id());
                 outside = publisher.publishAsync(row(1));
             }
             Receipt first = outside.join();

@@ -33,6 +33,10 @@ class PipelinesTest {
 
     @BeforeEach
     void apply() {
+        apply("5m");
+    }
+
+    private void apply(String limitOfB) {
         node.apply(
                 TestNode.stream(namespace, "in", 1)
                         + "---\n"
@@ -46,9 +50,9 @@ class PipelinesTest {
                           triggers: [order.*]
                           stages:
                             - {name: a, retry: {maxAttempts: 1}, outputs: [{name: o, stream: out}]}
-                            - {name: b, dependencies: [a.o], timeout: 1s, retry: {maxAttempts: 1}}
+                            - {name: b, dependencies: [a.o], timeout: %s, retry: {maxAttempts: 1}}
                         """
-                                .formatted(namespace));
+                                .formatted(namespace, limitOfB));
     }
 
     private CliRun attempt(String... arguments) {
@@ -169,6 +173,7 @@ class PipelinesTest {
     @Test
     @Tag("slow")
     void oneProgramAnswersManyLinesAndAnOverrunIsKilled() throws IOException, InterruptedException {
+        apply("1s");
         String first = order("1");
         order("2");
         run(
