@@ -100,7 +100,8 @@ public final class RatisController implements ClusterController, MachineEvents {
                         link,
                         raft::address,
                         config.timing().electionTimeout());
-        this.watch = new LeaderWatch(raft.view(), machine, membership, config.timing());
+        this.watch =
+                new LeaderWatch(raft.view(), raft::inside, machine, membership, config.timing());
     }
 
     /**

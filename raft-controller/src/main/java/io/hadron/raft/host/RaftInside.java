@@ -8,10 +8,12 @@ import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ServerImplUtils;
+import org.apache.ratis.server.impl.TransferLeadership;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
@@ -36,6 +38,8 @@ public final class RaftInside {
     private final MethodHandle checkLeadership;
     private final MethodHandle members;
     private final MethodHandle follow;
+    private final MethodHandle handover;
+    private final MethodHandle handoverReply;
     private final VarHandle lastHeard;
 
     RaftInside(RaftServer.Division division) {
@@ -112,6 +116,20 @@ public final class RaftInside {
                                     leader,
                                     "checkLeadership",
                                     MethodType.methodType(boolean.class));
+            Class<?> transfers = TransferLeadership.class;
+            handover =
+                    MethodHandles.filterReturnValue(
+                            in.findVirtual(
+                                    server,
+                                    "getTransferLeadership",
+                                    MethodType.methodType(transfers)),
+                            MethodHandles.privateLookupIn(transfers, own)
+                                    .findGetter(transfers, "pending", AtomicReference.class));
+            handoverReply =
+                    in.findVirtual(
+                            Class.forName(transfers.getName() + "$PendingRequest"),
+                            "getReplyFuture",
+                            MethodType.methodType(CompletableFuture.class));
             lastHeard = inFollower.findVarHandle(follower, "lastRpcTime", Timestamp.class);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of Ratis is not the one in the build", e);
@@ -267,6 +285,27 @@ public final class RaftInside {
         } catch (Throwable e) {
             throw failed(e);
         }
+    }
+
+    /**
+     * Ends a hand-over that has failed at once, usually because the successor has just died. Ratis
+     * would keep it as pending, and refuse all commands and hand-overs until the next election.
+     *
+     * @return whether there was one
+     */
+    public boolean endFailedHandover() {
+        try {
+            return clearIfAnswered((AtomicReference<?>) handover.invoke(division));
+        } catch (Throwable e) {
+            throw failed(e);
+        }
+    }
+
+    private <T> boolean clearIfAnswered(AtomicReference<T> pending) throws Throwable {
+        T request = pending.get();
+        return request != null
+                && ((CompletableFuture<?>) handoverReply.invoke(request)).isDone()
+                && pending.compareAndSet(request, null);
     }
 
     /** Ratis's state of this leader, or null if this node does not lead. */

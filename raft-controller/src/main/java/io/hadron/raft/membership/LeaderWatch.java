@@ -2,6 +2,7 @@ package io.hadron.raft.membership;
 
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.raft.ControllerConfig;
+import io.hadron.raft.host.RaftInside;
 import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.raft.peer.RaftView;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hands leadership over when this node's disk delays commits, or when this node does not apply
- * committed entries. Raft keeps such a leader as long as it sends heartbeats. Active only while
- * this node leads.
+ * committed entries. Raft keeps such a leader as long as it sends heartbeats. Also ends failed
+ * hand-overs. Active only while this node leads.
  */
 public final class LeaderWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
@@ -30,6 +32,7 @@ public final class LeaderWatch implements AutoCloseable {
     private static final int BUSY_CHECKS = 60 * CHECKS;
 
     private final RaftView view;
+    private final Supplier<RaftInside> inside;
     private final ControllerStateMachine machine;
     private final Membership membership;
     private final long limitNanos;
@@ -48,10 +51,12 @@ public final class LeaderWatch implements AutoCloseable {
 
     public LeaderWatch(
             RaftView view,
+            Supplier<RaftInside> inside,
             ControllerStateMachine machine,
             Membership membership,
             ControllerConfig.Timing timing) {
         this.view = view;
+        this.inside = inside;
         this.machine = machine;
         this.membership = membership;
         Duration limit = timing.electionTimeout().multipliedBy(2);
@@ -78,6 +83,9 @@ public final class LeaderWatch implements AutoCloseable {
     }
 
     private void check() {
+        if (inside.get().endFailedHandover()) {
+            LOG.info("a hand-over has failed, so this node still leads the cluster controller");
+        }
         String trouble = trouble();
         if (trouble == null) {
             return;
