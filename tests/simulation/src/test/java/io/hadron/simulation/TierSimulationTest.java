@@ -69,6 +69,16 @@ class TierSimulationTest extends SimulatedMode {
         playSeed(10614086);
     }
 
+    @Test
+    void aCommitReachesALearnerAfterAForcedRecovery() {
+        playSeed(4930933);
+    }
+
+    @Test
+    void aPackExpiresBeyondTheEndOfARecoveredLog() {
+        playSeed(4931754);
+    }
+
     private static void playSeed(long seed) {
         play(SimulationOptions.seed(seed).withTier().withOffsets(null));
     }

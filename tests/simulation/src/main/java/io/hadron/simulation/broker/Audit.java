@@ -69,6 +69,11 @@ public final class Audit {
         /** The committed end before a loss. */
         private long lostEnd;
 
+        /** The term of the newest commit, and of the newest before a loss. */
+        private long term;
+
+        private long lostTerm;
+
         /** The batches that the watchers have got. */
         private final List<ByteBuffer> watched = new ArrayList<>();
     }
@@ -197,6 +202,9 @@ public final class Audit {
         if (end > known.end && !log.isServing() && isSurvivorsEntry(log, known, end)) {
             add(log, node, known, end, log.terms().termAt(end - 1));
         } else if (end > known.end) {
+            if (!log.isServing() && end <= known.lostEnd && log.term() == known.lostTerm) {
+                return; // a leader made this commit, and its message has outlived the loss
+            }
             if (!log.isServing()) {
                 problem(
                         "P9: "
@@ -227,6 +235,7 @@ public final class Audit {
     }
 
     private void add(ReplicaLog log, NodeId node, Committed known, long end, long term) {
+        known.term = term;
         ControlGroup group = Objects.requireNonNull(controller.inTerm(log.group(), term));
         // A leader commits up to an entry of its own term. Its disk may lag behind its followers,
         // and each disk may still hold an older entry there, which is yet to be truncated.
@@ -280,6 +289,7 @@ public final class Audit {
     public void lost(long group, long end) {
         Committed known = committed.computeIfAbsent(group, _ -> new Committed());
         known.entries.tailMap(end).clear();
+        known.lostTerm = known.term;
         known.lostEnd = Math.max(known.lostEnd, known.end);
         known.end = end;
         watchers.remove(group);

@@ -90,12 +90,15 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
     private long allowed() {
         if (plan.totalMs() > 0) {
             long keptFrom = Life.EPOCH_MS + scene.scheduler.now() + skewMs - plan.totalMs();
+            // After a forced recovery, the tier can have records beyond the end of the log.
             expired =
                     log.firstSince(Math.max(expired, requested), keptFrom)
                             .orElse(
                                     group() == null
                                             ? Long.MAX_VALUE
-                                            : Math.max(expired, scene.end(partition)));
+                                            : Math.max(
+                                                    expired,
+                                                    Math.max(tierEnd, scene.end(partition))));
         }
         return Math.max(requested, expired);
     }
