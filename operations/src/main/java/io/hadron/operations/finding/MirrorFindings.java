@@ -126,7 +126,7 @@ final class MirrorFindings {
                                         + row.stream()
                                         + " copied them.")
                         .advise(
-                                "Let the source keep records for longer than an outage lasts.",
+                                "Let the source keep records for longer than an outage lasts, and check its tier for lost packs.",
                                 status(row))
                         .withCount(offsets);
     }

@@ -64,6 +64,11 @@ public final class Wait {
         }
     }
 
+    /** Reports an event that delays nothing. */
+    public void tell(String event) {
+        notices.tell(what + ": " + event);
+    }
+
     /** Reports a wait that has lasted for two seconds already, as a node has told. */
     public void lasts(String cause) {
         if (!waiting) {

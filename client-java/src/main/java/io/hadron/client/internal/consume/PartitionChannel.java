@@ -88,6 +88,10 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
         owner.waits().pushed(source.partition(), cause);
     }
 
+    final void tell(String event) {
+        owner.waits().tell(event);
+    }
+
     final boolean isClosed() {
         return closed;
     }

@@ -39,6 +39,10 @@ final class PartitionWaits {
         }
     }
 
+    void tell(String event) {
+        wait.tell(event);
+    }
+
     /** The leader of a new session reports its own waits. */
     void lost(int partition) {
         end(partition, false);

@@ -83,9 +83,11 @@ final class ReadSession implements PartitionChannel.LeaderSession {
             return;
         }
         io.hadron.proto.wire.ReadPush header = frame.header(io.hadron.proto.wire.ReadPush.parser());
-        owner.noteWait(header.getWait());
         if (header.getLostEnd() > 0) {
             owner.passed(header.getOffset(), header.getLostEnd());
+            owner.tell(header.getWait());
+        } else {
+            owner.noteWait(header.getWait());
         }
         if (!header.getWait().isEmpty()) {
             releaseArriving();
