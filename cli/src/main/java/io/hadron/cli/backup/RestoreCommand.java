@@ -64,6 +64,12 @@ final class RestoreCommand extends CliCommand {
     private boolean noTier;
 
     @Option(
+            names = "--accept-loss",
+            description =
+                    "Restore the intact records of a damaged backup, and name the lost offsets.")
+    private boolean acceptLoss;
+
+    @Option(
             names = "--ignore-space",
             description = "Begin although the disks or heaps seem too small.")
     private boolean ignoreSpace;
@@ -97,7 +103,8 @@ final class RestoreCommand extends CliCommand {
                         keepAll,
                         ignoreSpace,
                         (withAccess || withoutAccess) ? withAccess : null,
-                        noTier);
+                        noTier,
+                        acceptLoss);
         try (BackupStore store = destination.open(session)) {
             if (giveUp) {
                 session.output()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.StageOutcome;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.run.BackupPlan;
@@ -184,6 +185,9 @@ class PastLostPackTest {
         backUp();
         assertThat(site.said())
                 .anyMatch(line -> line.contains("2 offsets of " + STREAM + " were lost"));
+        // A later point of the chain lacks the same records.
+        backUp();
+        site.said().clear();
         try (var store = new DirectoryStore(folder)) {
             Restore.run(
                     site,
@@ -196,9 +200,48 @@ class PastLostPackTest {
                             false,
                             false,
                             null,
-                            true));
+                            true,
+                            false));
         }
         assertThat(site.read("restored", 4)).isEqualTo(site.read("holed", 4));
+        assertThat(site.said())
+                .anyMatch(line -> line.contains("the point lacks") && line.contains(STREAM));
+    }
+
+    @Test
+    void recordsThatADiskStillHasAreGivenUpOnlyOnRequest() throws IOException {
+        cluster.apply("Stream", "holed", "offsets: dense, retention: {local: {size: 2MiB}}");
+        site.publish("holed", 0, 12, 100 << 10);
+        patiently()
+                .until(() ->
+                        ClientTools.of(site.admin()).tier().status("", STREAM).getFirst().tierEnd()
+                                > 0);
+        for (Path pack : cluster.packs()) {
+            Files.delete(pack);
+        }
+
+        assertThatThrownBy(() ->
+                        TierLoss.accept(
+                                site,
+                                STREAM,
+                                new Position(0, 0),
+                                false,
+                                (_, _, _) -> true,
+                                _ -> {}))
+                .hasMessageContaining("still readable on the disks");
+        assertThat(site.read("holed", 12)).hasSize(12);
+        assertThat(
+                        TierLoss.accept(
+                                        site,
+                                        STREAM,
+                                        new Position(0, 0),
+                                        true,
+                                        (_, _, _) -> true,
+                                        _ -> {})
+                                .json()
+                                .getFirst()
+                                .lost())
+                .isNotEmpty();
     }
 
     @Test

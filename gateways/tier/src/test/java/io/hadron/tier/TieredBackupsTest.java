@@ -66,7 +66,8 @@ class TieredBackupsTest {
                             false,
                             false,
                             null,
-                            noTier));
+                            noTier,
+                            false));
         }
     }
 

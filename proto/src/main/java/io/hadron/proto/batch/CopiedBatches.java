@@ -161,14 +161,19 @@ public final class CopiedBatches {
      * As above, with the {@link Continuity#origins} of the saved log, whose term start may be gone.
      */
     public static List<ByteBuffer> leadIn(long first, long cleanEnd, Origins origins) {
+        return loss(0, first, cleanEnd, origins);
+    }
+
+    /** Returns the batches that a copy stores in place of offsets that it cannot get. */
+    public static List<ByteBuffer> loss(long from, long end, long cleanEnd, Origins origins) {
         List<ByteBuffer> parts = new ArrayList<>();
-        if (first > 0) {
+        if (end > from) {
             parts.add(
-                    new Landmark(ControlBatch.LOST, first, cleanEnd)
-                            .at(0, 0, origins.runAt(first - 1)));
+                    new Landmark(ControlBatch.LOST, end, from == 0 ? cleanEnd : 0)
+                            .at(from, 0, origins.runAt(end - 1)));
         }
-        for (long at = 1; at < first; at += GapBatch.MOST_OFFSETS) {
-            parts.add(gap(at, Math.min(first, at + GapBatch.MOST_OFFSETS), 0));
+        for (long at = from + 1; at < end; at += GapBatch.MOST_OFFSETS) {
+            parts.add(gap(at, Math.min(end, at + GapBatch.MOST_OFFSETS), 0));
         }
         return parts;
     }

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A file of a backup that is missing, damaged, foreign, or of a newer format. */
 public final class BadFile extends RuntimeException {
+    public static final String SALVAGE_ADVICE =
+            ". If only older points or records are damaged, backup restore --accept-loss restores the intact records";
+
     private static final long serialVersionUID = 1L;
 
     /** The kinds of bad files. */
@@ -46,6 +49,11 @@ public final class BadFile extends RuntimeException {
         return reason;
     }
 
+    /** Returns true if the file was a part of this backup, and has lost its contents. */
+    public boolean isDamage() {
+        return reason == Reason.MISSING || reason == Reason.DAMAGED;
+    }
+
     /** Returns true for a foreign file that cannot be a part of any point, such as a note. */
     public boolean isUnrelated() {
         return reason == Reason.FOREIGN
@@ -58,7 +66,8 @@ public final class BadFile extends RuntimeException {
         String advice =
                 switch (reason) {
                     case MISSING, DAMAGED ->
-                            "put the file back from a copy, or choose with --at a point that verify does not list as affected";
+                            "put the file back from a copy, or choose with --at a point that verify does not list as affected"
+                                    + SALVAGE_ADVICE;
                     case FOREIGN ->
                             "a destination holds the backups of one cluster and nothing else: check DEST, or move the file away";
                     case NEWER -> "use the version of Hadron that wrote it, or a newer one";

@@ -1,14 +1,12 @@
 package io.hadron.operations.backup.format;
 
-import io.hadron.proto.batch.BatchView;
-import io.hadron.proto.batch.RecordBatchLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the pieces of one pack, and returns no unchecked byte. Thread-safe. */
+/** Reads the pieces of one pack, and checks them. Thread-safe. */
 final class PackReader {
     /** A pack up to this size takes one request. */
     private static final int SMALL_BYTES = 512 << 10;
@@ -24,7 +22,10 @@ final class PackReader {
         /**
          * Only the offsets and CRCs of the batches, for a piece that has passed all checks before.
          */
-        BATCHES
+        BATCHES,
+
+        /** None, for a caller that takes only the {@link IntactBatches}. */
+        NONE
     }
 
     private final Catalog catalog;
@@ -123,34 +124,15 @@ final class PackReader {
             }
             if (piece.stream() == Piece.ATTACHED) {
                 var _ = ChunkCodec.decode(pack.file(), bytes);
-            } else if (piece.stream() != Piece.CONTENTS && !hasItsBatches(piece, bytes)) {
+            } else if (check != Check.NONE
+                    && piece.stream() != Piece.CONTENTS
+                    && !IntactBatches.fill(piece, bytes)) {
                 throw BadFile.damaged(
                         pack.file(), "the batches at byte " + place.position() + " are invalid");
             }
             buffers.add(bytes);
         }
         return buffers;
-    }
-
-    private static boolean hasItsBatches(Piece piece, ByteBuffer bytes) {
-        BatchView batch = new BatchView();
-        long next = piece.base();
-        for (int at = 0; at < bytes.limit(); at += batch.sizeBytes()) {
-            int left = bytes.limit() - at;
-            long size = left < RecordBatchLayout.HEADER_SIZE ? 0 : BatchView.sizeAt(bytes, at);
-            if (size < RecordBatchLayout.HEADER_SIZE || size > left) {
-                return false;
-            }
-            batch.wrap(bytes, at);
-            if (batch.magic() != RecordBatchLayout.CURRENT_MAGIC
-                    || batch.baseOffset() != next
-                    || batch.nextOffset() <= next
-                    || !batch.hasValidCrc()) {
-                return false;
-            }
-            next = batch.nextOffset();
-        }
-        return next == piece.end();
     }
 
     private ByteBuffer bytes(long position, int length) {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the records of some streams at one point. The plan takes about one byte for each piece of
@@ -48,10 +49,15 @@ public final class PointReader {
     private final Catalog catalog;
     private final Map<PartitionKey, Need> needs = new HashMap<>();
     private final Deque<Step> steps = new ArrayDeque<>();
+
+    /** Null unless damage is passed. */
+    private final @Nullable LostRanges lost;
+
     private long bytes;
 
-    private PointReader(Catalog catalog) {
+    private PointReader(Catalog catalog, @Nullable LostRanges lost) {
         this.catalog = catalog;
+        this.lost = lost;
     }
 
     /**
@@ -71,33 +77,51 @@ public final class PointReader {
             boolean wholePacks,
             Sink needed,
             LongConsumer checked) {
-        PointReader point = new PointReader(catalog);
+        return new PointReader(catalog, null).check(chain, streams, wholePacks, needed, checked);
+    }
+
+    /**
+     * As {@link #check}, but takes only the intact batches, and adds the offsets of the others to
+     * {@code lost}.
+     */
+    public static PointReader salvage(
+            Catalog catalog,
+            List<Manifest> chain,
+            List<SavedStream> streams,
+            LostRanges lost,
+            Sink needed,
+            LongConsumer checked) {
+        return new PointReader(catalog, lost).check(chain, streams, false, needed, checked);
+    }
+
+    private PointReader check(
+            List<Manifest> chain,
+            List<SavedStream> streams,
+            boolean wholePacks,
+            Sink needed,
+            LongConsumer checked) {
         for (SavedStream stream : streams) {
             for (int index = 0; index < stream.partitions().size(); index++) {
-                point.needs.put(
+                needs.put(
                         new PartitionKey(stream.id(), index),
                         new Need(stream.partitions().get(index)));
             }
         }
-        try (ReadAhead indexes = new ReadAhead();
+        try (ReadAhead indexes = lost == null ? new ReadAhead() : new ReadAhead(lost::add);
                 ReadAhead pieces = new ReadAhead()) {
             for (Manifest manifest : chain.reversed()) {
                 for (Pack pack : manifest.packs().reversed()) {
                     indexes.add(
                             PackReader.weight(pack),
                             () -> new PackReader(catalog, pack),
-                            reader -> point.check(reader, wholePacks, pieces, needed, checked));
+                            reader -> check(reader, wholePacks, pieces, needed, checked));
                 }
             }
             indexes.finish();
             pieces.finish();
         }
-        point.needs.forEach((key, need) -> {
-            if (need.end > need.first) {
-                throw hole(chain.getLast().file(), key, need.first, need.end);
-            }
-        });
-        return point;
+        needs.forEach((key, need) -> lacks(chain.getLast().file(), key, need.first, need.end));
+        return this;
     }
 
     private void check(
@@ -119,13 +143,17 @@ public final class PointReader {
                                         .anyMatch(piece -> piece.stream() == Piece.ATTACHED));
         reader.read(
                 all ? reader.withoutLargeState() : List.copyOf(ends.keySet()),
-                PackReader.Check.ALL,
+                lost == null ? PackReader.Check.ALL : PackReader.Check.NONE,
                 reads,
                 (piece, batches) -> {
                     Long end = ends.get(piece);
                     if (end != null) {
+                        if (lost != null) {
+                            noteDamage(step.pack(), piece, batches, end);
+                        }
                         cut(
                                 step.pack(),
+                                piece,
                                 batches,
                                 need(piece).first,
                                 end,
@@ -138,16 +166,35 @@ public final class PointReader {
                 });
     }
 
+    private void noteDamage(Pack pack, Piece piece, ByteBuffer batches, long end) {
+
+        long next = Math.max(piece.base(), need(piece).first);
+        BatchView batch = new BatchView();
+        for (ByteBuffer run : IntactBatches.of(piece, batches)) {
+            for (int at = 0; at < run.limit(); at += batch.sizeBytes()) {
+                lacks(
+                        pack.file(),
+                        piece.key(),
+                        next,
+                        Math.min(end, batch.wrap(run, at).baseOffset()));
+                next = Math.max(next, batch.nextOffset());
+            }
+        }
+        lacks(pack.file(), piece.key(), next, end);
+    }
+
     private Step plan(PackReader reader) {
         ByteArrayOutputStream uses = new ByteArrayOutputStream();
         for (Piece piece : reader.pieces().reversed()) {
             Need need = needs.get(piece.key());
             long use = UNUSED;
             if (need != null && need.end > Math.max(need.first, piece.base())) {
-                if (piece.end() < need.end) {
-                    throw hole(reader.pack().file(), piece.key(), piece.end(), need.end);
-                }
-                use = WHOLE + piece.end() - need.end;
+                lacks(
+                        reader.pack().file(),
+                        piece.key(),
+                        Math.max(need.first, piece.end()),
+                        need.end);
+                use = WHOLE + Math.max(0, piece.end() - need.end);
                 need.end = piece.base();
             }
             for (; use > 0x7f; use >>>= 7) {
@@ -208,11 +255,12 @@ public final class PointReader {
                             });
                             reader.read(
                                     wanted,
-                                    PackReader.Check.BATCHES,
+                                    lost == null ? PackReader.Check.BATCHES : PackReader.Check.NONE,
                                     pieces,
                                     (piece, batches) ->
                                             cut(
                                                     step.pack(),
+                                                    piece,
                                                     batches,
                                                     Math.max(
                                                             need(piece).first,
@@ -228,6 +276,18 @@ public final class PointReader {
 
     private Need need(Piece piece) {
         return Objects.requireNonNull(needs.get(piece.key()));
+    }
+
+    private void cut(
+            Pack pack,
+            Piece piece,
+            ByteBuffer batches,
+            long from,
+            long end,
+            Consumer<ByteBuffer> parts) {
+        for (ByteBuffer run : lost == null ? List.of(batches) : IntactBatches.of(piece, batches)) {
+            cut(pack, run, from, end, parts);
+        }
     }
 
     private static void cut(
@@ -255,16 +315,21 @@ public final class PointReader {
         }
     }
 
-    private static BadFile hole(String file, PartitionKey key, long from, long to) {
-        return BadFile.damaged(
-                file,
-                "its chain lacks the offsets "
-                        + from
-                        + " to "
-                        + (to - 1)
-                        + " in partition "
-                        + key.partition()
-                        + " of the stream with id "
-                        + key.stream());
+    /** Refuses or notes the offsets, unless the range is empty. */
+    private void lacks(String file, PartitionKey key, long from, long to) {
+        if (lost != null) {
+            lost.add(key, from, to);
+        } else if (from < to) {
+            throw BadFile.damaged(
+                    file,
+                    "its chain lacks the offsets "
+                            + from
+                            + " to "
+                            + (to - 1)
+                            + " in partition "
+                            + key.partition()
+                            + " of the stream with id "
+                            + key.stream());
+        }
     }
 }

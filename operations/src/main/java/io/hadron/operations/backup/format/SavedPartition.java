@@ -49,6 +49,12 @@ public record SavedPartition(
         return Math.max(first, start);
     }
 
+    /** Returns true if this point, or an earlier one of its chain, could not save some records. */
+    public boolean lacksRecords() {
+        Continuity copied = continuity();
+        return lostOffsets > 0 || (copied.lostOffsets() > 0 && copied.lostEnd() > first);
+    }
+
     /** Throws {@link IllegalArgumentException} if the proof is malformed. */
     public Continuity continuity() {
         return Continuity.decode(Base64.getDecoder().decode(proof));

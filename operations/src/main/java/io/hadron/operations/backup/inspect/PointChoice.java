@@ -8,6 +8,7 @@ import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
+import io.hadron.operations.backup.format.LostRanges;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.data.Starts;
 import java.time.Instant;
@@ -64,12 +65,25 @@ public final class PointChoice {
 
     /**
      * Returns the manifests that a restore needs. Refuses bad files, and names the way around them.
+     *
+     * @param lost takes the damaged files that the restore passes; null = it passes none
      */
     public static List<Manifest> intact(
-            Catalog catalog, @Nullable Instant at, Consumer<String> say) {
+            Catalog catalog,
+            @Nullable Instant at,
+            @Nullable LostRanges lost,
+            Consumer<String> say) {
         ChainCheck chain = choose(catalog, at, say);
-        if (!chain.badFiles().isEmpty()) {
-            throw refusal(catalog, chain, chain.badFiles().getFirst());
+        // Without its own manifest, nothing is known of a point.
+        BadFile own = chain.badManifest(chain.chain().last());
+        if (own != null && lost != null) {
+            throw refusal(catalog, chain, own);
+        }
+        for (BadFile file : chain.badFiles()) {
+            if (lost == null || !file.isDamage()) {
+                throw refusal(catalog, chain, file);
+            }
+            lost.add(file);
         }
         List<BadFile> foreign = catalog.foreign();
         for (BadFile file : foreign) {
@@ -100,7 +114,10 @@ public final class PointChoice {
                                 failure.kind(),
                                 failure.text(),
                                 "put the file back from a copy, or take the point before it with --at "
-                                        + older.time(),
+                                        + older.time()
+                                        + (file == check.badManifest(check.chain().last())
+                                                ? ""
+                                                : BadFile.SALVAGE_ADVICE),
                                 file))
                 .orElse(failure);
     }

@@ -6,6 +6,7 @@ import io.hadron.client.internal.copy.Importer;
 import io.hadron.client.internal.copy.SourceStream;
 import io.hadron.core.model.Dedupe;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.LostRanges;
 import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.operations.backup.format.PointReader;
 import io.hadron.operations.backup.format.SavedPartition;
@@ -24,7 +25,9 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,9 @@ final class RecordImport {
 
         /** Holds the lineage of a dense stream; null for a spaced one. */
         final @Nullable Continuity proof;
+
+        /** The ranges that damage has taken, and that are still to be passed. */
+        final NavigableMap<Long, Long> lost = new TreeMap<>();
 
         long sentEnd;
         long storedEnd;
@@ -98,8 +104,9 @@ final class RecordImport {
         }
     }
 
-    void run(PointReader point) {
+    void run(PointReader point, LostRanges lost) {
         drain();
+        partitions.forEach((key, partition) -> partition.lost.putAll(lost.of(key)));
         for (Partition partition : partitions.values()) {
             await(
                     new Sent(
@@ -121,7 +128,10 @@ final class RecordImport {
                     (key, batches) -> add(key, batches, records),
                     done);
         }
-        partitions.values().forEach(partition -> leadIn(partition, partition.saved.first()));
+        for (Partition partition : partitions.values()) {
+            passLosses(partition, Long.MAX_VALUE);
+            leadIn(partition, partition.saved.first());
+        }
         drain();
         for (Partition partition : partitions.values()) {
             if (partition.storedEnd != partition.saved.end()) {
@@ -139,6 +149,7 @@ final class RecordImport {
 
     private void add(PartitionKey key, ByteBuffer all, BatchReader records) {
         Partition partition = Objects.requireNonNull(partitions.get(key));
+        passLosses(partition, BatchView.of(all, 0).baseOffset());
         ByteBuffer batches = partition.ids == null ? all : sendDeletedIds(partition, all, records);
         if (!batches.hasRemaining()) {
             return;
@@ -176,6 +187,21 @@ final class RecordImport {
                     partition,
                     CopiedBatches.leadIn(
                             first,
+                            partition.saved.commonMark(),
+                            partition.saved.continuity().origins()));
+        }
+    }
+
+    /** Fills the lost ranges that begin below the offset. */
+    private void passLosses(Partition partition, long below) {
+        while (!partition.lost.isEmpty() && partition.lost.firstKey() < below) {
+            Map.Entry<Long, Long> range = partition.lost.pollFirstEntry();
+            leadIn(partition, Math.min(partition.saved.first(), range.getKey()));
+            sendNew(
+                    partition,
+                    CopiedBatches.loss(
+                            range.getKey(),
+                            range.getValue(),
                             partition.saved.commonMark(),
                             partition.saved.continuity().origins()));
         }

@@ -13,6 +13,7 @@ import io.hadron.operations.backup.format.Attachment;
 import io.hadron.operations.backup.format.AttachmentReader;
 import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.Catalog;
+import io.hadron.operations.backup.format.LostRanges;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.PointReader;
 import io.hadron.operations.backup.format.SavedPartition;
@@ -47,13 +48,20 @@ public final class Restore {
     private final StatusLines status;
     private final RestoreOptions options;
     private final SavedPoint point;
+    private final LostRanges lost;
     private final OwnedStreams owned;
     private final SavedPipelines pipelines;
     private final SavedAccess access;
     private final String tag;
     private final Set<String> warnings = new LinkedHashSet<>();
 
-    private Restore(Call call, StatusLines status, RestoreOptions options, SavedPoint point) {
+    private Restore(
+            Call call,
+            StatusLines status,
+            RestoreOptions options,
+            SavedPoint point,
+            LostRanges lost) {
+        this.lost = lost;
         this.call = call;
         this.status = status;
         this.options = options;
@@ -68,10 +76,13 @@ public final class Restore {
     public static RestoreResult run(Call call, BackupStore store, RestoreOptions options) {
         try (StatusLines status = new StatusLines(call::say, "Reading the manifests")) {
             Catalog catalog = Catalog.read(store);
-            List<Manifest> chain = PointChoice.intact(catalog, options.at(), call::say);
+            LostRanges lost = new LostRanges();
+            List<Manifest> chain =
+                    PointChoice.intact(
+                            catalog, options.at(), options.acceptLoss() ? lost : null, call::say);
             SavedPoint point = catalog.open(chain.getLast());
             Readers.check(point);
-            return new Restore(call, status, options, point).run(catalog, chain);
+            return new Restore(call, status, options, point, lost).run(catalog, chain);
         } catch (BadFile e) {
             throw e.failure();
         }
@@ -101,21 +112,30 @@ public final class Restore {
         }
         if (options.streams().isEmpty()) {
             point.manifest().coverage().missing().forEach(part -> warn("the point lacks " + part));
+        } else {
+            LossWarnings.unsaved(drafts).forEach(this::warn);
         }
         AttachmentReader pages = checkAttachments(catalog, drafts);
         Expiry expiry = new Expiry(point.contents().streams());
+        LongConsumer checked =
+                status.step(
+                        "Checking the backup",
+                        options.streams().isEmpty()
+                                ? chain.stream().mapToLong(Manifest::bytes).sum()
+                                : -1);
+        List<SavedStream> saved = savedStreams(drafts);
         PointReader records =
-                PointReader.check(
-                        catalog,
-                        chain,
-                        savedStreams(drafts),
-                        options.streams().isEmpty(),
-                        expiry,
-                        status.step(
-                                "Checking the backup",
-                                options.streams().isEmpty()
-                                        ? chain.stream().mapToLong(Manifest::bytes).sum()
-                                        : -1));
+                options.acceptLoss()
+                        ? PointReader.salvage(catalog, chain, saved, lost, expiry, checked)
+                        : PointReader.check(
+                                catalog,
+                                chain,
+                                saved,
+                                options.streams().isEmpty(),
+                                expiry,
+                                checked);
+        LossWarnings.damaged(lost, saved).forEach(this::warn);
+
         // The check may have taken hours.
         status.step("Checking the cluster");
         ClusterObjects now = survey();
@@ -217,7 +237,7 @@ public final class Restore {
                             mirrors,
                             new UploadPace(call, staged),
                             status.step("Restoring records", records.bytes()))
-                    .run(records);
+                    .run(records, lost);
             status.step("Restoring progress");
             Admission.checkIdle(call, kafkaGroups(staged, cluster));
             each(mirrors, mirror -> readers.install(mirror).forEach(this::warn));

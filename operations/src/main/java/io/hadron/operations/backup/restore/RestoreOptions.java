@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoreSpace whether to begin although the disks seem too small
  * @param access whether to revive users and tokens; null = in a restore of all streams
  * @param noTier whether to drop {@code retention.local}
+ * @param acceptLoss whether to pass the records that damage has taken
  */
 public record RestoreOptions(
         @Nullable Instant at,
@@ -30,14 +31,15 @@ public record RestoreOptions(
         boolean keepAll,
         boolean ignoreSpace,
         @Nullable Boolean access,
-        boolean noTier) {
+        boolean noTier,
+        boolean acceptLoss) {
     public RestoreOptions(
             @Nullable Instant at,
             List<String> streams,
             @Nullable String as,
             @Nullable Integer replicas,
             boolean keepAll) {
-        this(at, streams, as, replicas, keepAll, false, null, false);
+        this(at, streams, as, replicas, keepAll, false, null, false, false);
     }
 
     public RestoreOptions {

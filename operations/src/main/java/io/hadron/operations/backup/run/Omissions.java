@@ -21,7 +21,6 @@ import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.operations.backup.format.SavedStream;
 import io.hadron.operations.backup.inspect.NameList;
-import io.hadron.proto.batch.Continuity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -82,7 +81,7 @@ final class Omissions {
                         .filter(stream ->
                                 !stream.isOwned()
                                         && stream.partitions().stream()
-                                                .anyMatch(Omissions::lacksRecords))
+                                                .anyMatch(SavedPartition::lacksRecords))
                         .map(SavedStream::name)
                         .toList(),
                 "deleted before a point could save them");
@@ -91,13 +90,6 @@ final class Omissions {
             texts.add("users and tokens (see --with-access)");
         }
         return texts;
-    }
-
-    /** An increment also lacks the gaps that the earlier points of its chain have. */
-    private static boolean lacksRecords(SavedPartition partition) {
-        Continuity proof = partition.continuity();
-        return partition.lostOffsets() > 0
-                || (proof.lostOffsets() > 0 && proof.lostEnd() > partition.first());
     }
 
     private void addOfFormatOne() {

@@ -66,7 +66,7 @@ class PointChoiceTest {
     @Test
     void aHalfCopiedPointNamesThePointBefore() {
         store.files.remove(FileName.manifest(4, 5));
-        assertThatThrownBy(() -> PointChoice.intact(Catalog.read(store), null, said::add))
+        assertThatThrownBy(() -> PointChoice.intact(Catalog.read(store), null, null, said::add))
                 .extracting("advice")
                 .asString()
                 .endsWith("--at " + Points.time(4));
@@ -75,7 +75,7 @@ class PointChoiceTest {
     @Test
     void aNoteBesideTheBackupIsOnlyNamed() {
         store.files.put("SHA256SUMS", new byte[1]);
-        assertThat(PointChoice.intact(Catalog.read(store), null, said::add)).hasSize(2);
+        assertThat(PointChoice.intact(Catalog.read(store), null, null, said::add)).hasSize(2);
         assertThat(said).containsExactly("warning: SHA256SUMS is no file of a backup.");
     }
 

@@ -24,6 +24,7 @@ import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Coverage;
+import io.hadron.operations.backup.format.LostRanges;
 import io.hadron.operations.backup.format.MemoryStore;
 import io.hadron.operations.backup.format.PointReader;
 import io.hadron.operations.backup.format.PointWriter;
@@ -256,7 +257,7 @@ class RestoreTest {
                 new Mirror(
                         ORDERS, admin.get("Stream", "shop", "orders").getFirst().id(), half, null);
         new RecordImport(CLIENT, List.of(mirror), new UploadPace(call, List.of()), _ -> {})
-                .run(check(List.of(half), (_, _) -> {}));
+                .run(check(List.of(half), (_, _) -> {}), new LostRanges());
         assertThat(records(ORDERS)).isEqualTo(RECORDS.subList(0, 2));
 
         Restore.run(call, store, ALL);

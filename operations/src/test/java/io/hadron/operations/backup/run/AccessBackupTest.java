@@ -19,7 +19,7 @@ class AccessBackupTest extends TwoSites {
             new BackupPlan(List.of(), BackupPlan.FULL_EVERY, null, true);
 
     private static RestoreOptions access(List<String> streams, boolean wanted) {
-        return new RestoreOptions(null, streams, null, null, false, false, wanted, false);
+        return new RestoreOptions(null, streams, null, null, false, false, wanted, false, false);
     }
 
     @Test
