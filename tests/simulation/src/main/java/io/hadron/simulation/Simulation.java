@@ -361,8 +361,12 @@ public final class Simulation {
     }
 
     private void runUntil(BooleanSupplier goal) {
-        long deadline = scheduler.now() + HEALING_MS;
-        while (isSound() && scheduler.now() < deadline && !goal.getAsBoolean()) {
+        long start = scheduler.now();
+        while (isSound()
+                && scheduler.now()
+                        < HEALING_MS
+                                + Math.max(start, standalone == null ? 0 : standalone.lastFaultMs())
+                && !goal.getAsBoolean()) {
             runUntil(scheduler.now() + 100);
         }
     }

@@ -7,6 +7,11 @@ public interface RunPart {
     /** The faults have ended. */
     void heal();
 
+    /** Returns the time of the last fault that the part itself has caused after {@link #heal}. */
+    default long lastFaultMs() {
+        return 0;
+    }
+
     /** Names the work that is left. */
     List<String> unfinished();
 

@@ -59,6 +59,7 @@ public final class TierRun implements RunPart {
     private boolean lull;
     private boolean closed;
     private int receipts;
+    private long lastTermMs;
     private long calmFromMs = Long.MAX_VALUE;
     private @Nullable TierStatus status;
 
@@ -140,6 +141,7 @@ public final class TierRun implements RunPart {
             receipts = writer.receipts();
             GroupView view = scene.controller().group(checker.partition);
             scene.controller().startTerm(checker.partition, view.term(), view.leader());
+            lastTermMs = scene.scheduler.now();
         }
         if (phase == Phase.DONE) {
             scene.useAll();
@@ -226,6 +228,15 @@ public final class TierRun implements RunPart {
         scene.scheduler.after(STUCK_MS, this::askStatus);
         receipts = writer.receipts();
         nextPhase();
+    }
+
+    /**
+     * The terms that the run begins for more origins are faults too, and each needs a receipt
+     * first.
+     */
+    @Override
+    public long lastFaultMs() {
+        return lastTermMs;
     }
 
     @Override
