@@ -4,7 +4,9 @@ import static io.hadron.server.fixture.InProcessBroker.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.ReadMemory;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.StartAt;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.backup.restore.Restore;
@@ -12,9 +14,13 @@ import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.run.BackupPlan;
 import io.hadron.operations.backup.run.BackupRun;
 import io.hadron.operations.backup.store.DirectoryStore;
+import io.hadron.operations.data.RecordFilter;
+import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.finding.Finding;
 import io.hadron.operations.finding.Findings;
 import io.hadron.operations.link.LinkStatus;
+import io.hadron.operations.page.Follower;
+import io.hadron.operations.page.Selection;
 import io.hadron.operations.tier.TierLoss;
 import io.hadron.operations.tier.TierTrim;
 import io.hadron.operations.tier.TierVerification;
@@ -41,6 +47,21 @@ class PastLostPackTest {
     @AutoClose private final TieredCluster cluster = new TieredCluster(1);
     private final CopySite site = CopySite.of(cluster);
     @TempDir private Path folder;
+
+    private static final class AmpleMemory implements ReadMemory {
+        @Override
+        public int largestBatch() {
+            return 1 << 20;
+        }
+
+        @Override
+        public boolean tryTake(long bytes) {
+            return true;
+        }
+
+        @Override
+        public void give(long bytes) {}
+    }
 
     private void create(String offsets) {
         cluster.apply(
@@ -242,6 +263,22 @@ class PastLostPackTest {
                                 .getFirst()
                                 .lost())
                 .isNotEmpty();
+    }
+
+    @Test
+    void aFollowerCountsTheGapOnce() throws IOException {
+        create("dense");
+        loseTheMiddle();
+        acceptAsAdvised();
+        Selection all = new Selection(STREAM, null, StartAt.first(), null, RecordFilter.ALL, 10);
+        try (Follower follower = new Follower(site, all, new AmpleMemory())) {
+            long lost = 0;
+            for (int record = 0; record < 4; record++) {
+                assertThat(follower.poll(cluster.timeout(), new RecordJson(false))).isNotNull();
+                lost += follower.takeLost();
+            }
+            assertThat(lost).isEqualTo(2);
+        }
     }
 
     @Test

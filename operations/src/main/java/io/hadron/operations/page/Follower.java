@@ -6,6 +6,7 @@ import io.hadron.client.ReadMemory;
 import io.hadron.client.Reader;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
+import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
@@ -51,6 +52,7 @@ public final class Follower implements AutoCloseable {
 
     private @Nullable Reader reader;
     private long headerBytes;
+    private long reportedLost;
     private boolean starved;
 
     /** Fixes the position. */
@@ -103,6 +105,7 @@ public final class Follower implements AutoCloseable {
             builder.partitions(starts.keySet().stream().mapToInt(Integer::intValue).toArray());
         }
         reader = builder.open();
+        reportedLost = 0;
     }
 
     /** Returns the next match, to be written before the next call; null = none came in time. */
@@ -267,6 +270,22 @@ public final class Follower implements AutoCloseable {
 
     public boolean waitsForTier() {
         return reader != null && reader.waitsFor() != null;
+    }
+
+    /**
+     * Returns the number of offsets, lost in the tier, that have been passed since the last call.
+     */
+    public long takeLost() {
+        if (reader == null) {
+            return 0;
+        }
+        long lost = 0;
+        for (Map.Entry<Long, Long> range : ClientTools.lostOffsets(reader).entrySet()) {
+            lost += range.getValue() - range.getKey();
+        }
+        long added = lost - reportedLost;
+        reportedLost = lost;
+        return added;
     }
 
     public Cursor cursor() {

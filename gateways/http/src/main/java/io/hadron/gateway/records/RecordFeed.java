@@ -7,6 +7,7 @@ import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.page.Follower;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 
 /** The records of a follower as events. Each id is the cursor after its record. */
 final class RecordFeed implements EventFeed {
@@ -52,6 +53,10 @@ final class RecordFeed implements EventFeed {
 
     private boolean sendNext(EventStream out, Duration wait) throws IOException {
         RecordPreview record = follower.poll(wait, form);
+        long lost = follower.takeLost();
+        if (lost > 0) {
+            out.event("lost", Map.of("offsets", lost));
+        }
         if (record != null) {
             id = follower.cursor().text();
             out.data(id, record);
