@@ -97,7 +97,7 @@ final class Attempts {
         Offer offer = crews.live(worker, token);
         if (offer != null && !offer.isTaken()) {
             record.decideLazily(new Taken(offer.ref(), clock.nowMs(), worker.name));
-            if (worker.pulls() && worker.crew.pipeline.safeguarded) {
+            if (worker.pulls() && worker.crew.pipeline.rules.attemptsOutliveWorkers()) {
                 mark(offer.ref(), Fact.PULLED);
             }
             offer.run.offer = offer; // every entry about a stage ends its offer
@@ -144,7 +144,7 @@ final class Attempts {
                                 1_000),
                         0,
                         Integer.MAX_VALUE);
-        if (run.instance.graph.safeguarded && seconds > run.extraSeconds) {
+        if (run.instance.graph.rules.attemptsOutliveWorkers() && seconds > run.extraSeconds) {
             record.decideLazily(new PipelineEntry.Extended(offer.ref(), seconds));
         }
     }
@@ -182,7 +182,7 @@ final class Attempts {
         long now = clock.nowMs();
         long took = Math.max(0, tookMs);
         String text = Note.shorten(reason);
-        if (retry instanceof Retry.Never && run.instance.graph.safeguarded) {
+        if (retry instanceof Retry.Never && run.instance.graph.rules.tracksUnknownOutcomes()) {
             mark(ref, Fact.REJECTED);
         }
         record.decide(
@@ -229,7 +229,7 @@ final class Attempts {
     /** A gateway takes a task before it knows whether its answer reaches the handler. */
     private static boolean isTakenAhead(Offer offer) {
         return offer.worker.pulls()
-                && offer.run.instance.graph.safeguarded
+                && offer.run.instance.graph.rules.attemptsOutliveWorkers()
                 && !offer.run.is(Mark.REOPENED);
     }
 
@@ -268,7 +268,8 @@ final class Attempts {
      * them.
      */
     void releaseEnded(Worker worker) {
-        if (worker.crew.pipeline.safeguarded && worker.heldBytes >= PipelineLimits.WORKER_BYTES) {
+        if (worker.crew.pipeline.rules.attemptsOutliveWorkers()
+                && worker.heldBytes >= PipelineLimits.WORKER_BYTES) {
             worker.held.values().stream()
                     .filter(offer -> offer.isTaken() && !offer.isLive())
                     .toList()
@@ -280,7 +281,7 @@ final class Attempts {
      * Takes the tasks from a worker whose channel has ended. See {@link PipelineInput.WorkerLeft}.
      */
     void takeBackAll(Worker worker, boolean lost) {
-        boolean outlive = worker.crew.pipeline.safeguarded;
+        boolean outlive = worker.crew.pipeline.rules.attemptsOutliveWorkers();
         for (long token : List.copyOf(worker.held.keySet())) {
             Offer offer = crews.live(worker, token);
             if (offer == null || !offer.isTaken()) {
@@ -334,7 +335,7 @@ final class Attempts {
     void expire() {
         while (nextDeadlineMs() <= clock.nowMs()) {
             Offer offer = running.removeFirst();
-            if (offer.worker.pulls() && offer.worker.crew.pipeline.safeguarded) {
+            if (offer.worker.pulls() && offer.worker.crew.pipeline.rules.attemptsOutliveWorkers()) {
                 release(offer.worker, offer.token);
             }
             if (!offer.isLive()) {

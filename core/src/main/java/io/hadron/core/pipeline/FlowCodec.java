@@ -27,7 +27,7 @@ final class FlowCodec {
 
     /** Writes an instance. The owner of the bytes decides how texts and payloads are named. */
     record Writer(
-            ByteWriter out, Consumer<String> texts, Consumer<Blob> blobs, boolean safeguarded) {
+            ByteWriter out, Consumer<String> texts, Consumer<Blob> blobs, boolean withOutcomes) {
         void flow(Flow flow) {
             out.writeSigned(flow.keyCheck);
             out.writeFlag(flow.cancelling);
@@ -88,7 +88,7 @@ final class FlowCodec {
         private void run(StageRun run) {
             numbers(out, Stored.STATES.indexOf(run.state), run.attempts, run.number);
             texts.accept(run.worker);
-            if (safeguarded) {
+            if (withOutcomes) {
                 writeMarks(out, run);
             }
             if (run.state != StageRun.State.DONE) {
@@ -100,7 +100,7 @@ final class FlowCodec {
             for (StageRun.Result result : run.results()) {
                 numbers(out, result.output, result.partition);
                 out.writeSigned(result.offset);
-                if (safeguarded) {
+                if (withOutcomes) {
                     out.writeFlag(result.kept != null);
                 }
                 if (result.kept != null) {
@@ -112,7 +112,7 @@ final class FlowCodec {
 
     /** Reads what a {@link Writer} has written. */
     record Reader(
-            ByteReader in, Supplier<String> texts, Supplier<Blob> blobs, boolean safeguarded) {
+            ByteReader in, Supplier<String> texts, Supplier<Blob> blobs, boolean withOutcomes) {
         Flow flow() {
             Flow flow = new Flow(in.readSigned());
             flow.cancelling = in.readFlag();
@@ -181,7 +181,7 @@ final class FlowCodec {
             run.attempts = in.readInt();
             run.number = in.readInt();
             run.worker = texts.get();
-            if (safeguarded) {
+            if (withOutcomes) {
                 readMarks(in, run);
             }
             if (run.state != StageRun.State.DONE) {
@@ -201,7 +201,7 @@ final class FlowCodec {
             result.partition = in.readInt();
             result.offset = in.readSigned();
             boolean kept =
-                    safeguarded
+                    withOutcomes
                             ? in.readFlag()
                             : run.instance.graph.keeps(run.stage, result.output);
             result.kept = kept ? blobs.get() : null;

@@ -102,7 +102,7 @@ record FlowStep(Pipeline pipeline, Instance instance, long atMs) {
 
     /** Leaves it to an operator whether a compensation runs without an absent input. */
     private boolean parkWithheld(Outlook outlook) {
-        if (!pipeline.safeguarded || !outlook.allEnded()) {
+        if (!pipeline.rules.tracksUnknownOutcomes() || !outlook.allEnded()) {
             return false;
         }
         for (int stage : graph().order) {

@@ -161,7 +161,7 @@ final class Following {
 
     void merge(int most) {
         Invariant.check(merging, "a merge before the end of a round");
-        long room = pipeline.usesRows ? MERGED_BYTES : Long.MAX_VALUE;
+        long room = pipeline.rules.spillsInstances() ? MERGED_BYTES : Long.MAX_VALUE;
         for (int i = 0; i < most && room > 0 && hasInstances(); i++) {
             long offset =
                     Math.min(shelved.first(), rows.isEmpty() ? Long.MAX_VALUE : rows.firstKey());

@@ -36,8 +36,8 @@ public final class Graph {
     /** The open and ended instances of this revision. */
     int users;
 
-    /** See {@link PipelineEntry.Safeguarded}. */
-    boolean safeguarded;
+    /** The rules of the pipeline, for the instances, which know only their graph. */
+    PipelineRules rules = PipelineRules.FIRST;
 
     private long copyKey;
 
@@ -94,7 +94,7 @@ public final class Graph {
 
     /** Tells whether a record is kept for operators, who find it in no stream. */
     boolean shows(int stage, int output, int size) {
-        return safeguarded
+        return rules.keepsUnpublishedOutputs()
                 && stage(stage).outputs().get(output).stream() == null
                 && size <= (stage(stage).givesList(output) ? SHOWN_ITEM_BYTES : SHOWN_BYTES);
     }

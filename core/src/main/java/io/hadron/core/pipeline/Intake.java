@@ -28,7 +28,7 @@ final class Intake {
         } else {
             // An event whose delay is over keeps its place among the events of its key.
             List<InputEvent> events =
-                    state.upgraded
+                    state.rules.delayedEventsFreeTheirKey()
                             ? range.events().stream()
                                     .map(event -> event.at(driverMs))
                                     .map(state::storable)
@@ -44,7 +44,7 @@ final class Intake {
                             events),
                     range.bytes());
         }
-        if (state.upgraded && range.unmatched() > 0) {
+        if (state.rules.isAtLeast(PipelineRules.DELAYS) && range.unmatched() > 0) {
             record.decideLazily(new Unmatched(range.pipeline(), range.unmatched()));
         }
     }
@@ -54,23 +54,15 @@ final class Intake {
         record.decideLazily(new Started(pipeline, clock.nowMs(), from, to, reading, List.of()));
     }
 
-    void upgrade(long driverMs) {
-        if (state.isUsed() && !state.upgraded) {
-            record.decide(new Upgraded(driverMs, clock.nowMs()));
-        }
-    }
-
-    void safeguard(long driverMs) {
-        if (state.isUsed() && !state.safeguarded) {
-            upgrade(driverMs);
-            record.decide(new PipelineEntry.Safeguarded());
-        }
-    }
-
-    void beginRows(long driverMs) {
-        if (state.isUsed() && !state.usesRows) {
-            safeguard(driverMs);
-            record.decide(new PipelineEntry.RowsBegun());
+    /** Begins each generation of rules up to this one, unless the partition has no pipelines. */
+    void raiseRules(PipelineRules wanted, long driverMs) {
+        while (state.isUsed() && !state.rules.isAtLeast(wanted)) {
+            record.decide(
+                    switch (state.rules) {
+                        case FIRST -> new Upgraded(driverMs, clock.nowMs());
+                        case DELAYS -> new PipelineEntry.Safeguarded();
+                        case OUTCOMES, ROWS -> new PipelineEntry.RowsBegun();
+                    });
         }
     }
 

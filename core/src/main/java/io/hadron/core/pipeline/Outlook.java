@@ -120,7 +120,7 @@ final class Outlook {
         if (run != null && run.isActive()) {
             return true;
         }
-        return instance.graph.safeguarded
+        return instance.graph.rules.tracksUnknownOutcomes()
                 && !hasEnded(stage)
                 && (isCalled(stage)
                         || (run != null && run.tasks().stream().anyMatch(StageRun::awaitsResult)));

@@ -47,11 +47,7 @@ final class Pipeline {
     boolean paused;
     long unmatched;
 
-    /** See {@link PipelineEntry.Safeguarded}. */
-    boolean safeguarded;
-
-    /** See {@link PipelineEntry.RowsBegun}. */
-    boolean usesRows;
+    PipelineRules rules = PipelineRules.FIRST;
 
     /** See {@link PipelineEntry.Paced}. */
     int mostRunning;
@@ -130,14 +126,13 @@ final class Pipeline {
         instances.note(run.instance, run.ended(Note.Kind.FAILED, atMs, tookMs, reason));
     }
 
-    void safeguard() {
-        safeguarded = true;
-        waits.lacksIds = input.receivedTo > 0;
-        graphs.values().forEach(graph -> graph.safeguarded = true);
+    void follow(PipelineRules newer) {
+        rules = newer;
+        graphs.values().forEach(graph -> graph.rules = newer);
     }
 
     void define(Graph graph) {
-        graph.safeguarded = safeguarded;
+        graph.rules = rules;
         graphs.put(graph.key, graph);
         graph.spec()
                 .stages()
@@ -169,7 +164,7 @@ final class Pipeline {
                         ? Integer.MAX_VALUE
                         : graph().spec().maxParallel() - instances.running - instances.queued();
         int left =
-                usesRows
+                rules.spillsInstances()
                         ? Math.min(
                                 PipelineLimits.OPEN_INSTANCES - instances.inLine(),
                                 PipelineLimits.OPEN_WITH_ROWS - instances.open())
@@ -193,13 +188,13 @@ final class Pipeline {
      * pass the whole queue.
      */
     void admit(long atMs) {
-        long left = usesRows ? PipelineLimits.FETCHED : PipelineLimits.ADMITTED;
+        long left = rules.spillsInstances() ? PipelineLimits.FETCHED : PipelineLimits.ADMITTED;
         while (left > 0 && canAdmit()) {
             Instance next = instances.fetchQueued();
             Invariant.check(
                     next.before < 0, "instance %d overtakes an instance of its key", next.offset);
             resting.open(next);
-            if (usesRows) {
+            if (rules.spillsInstances()) {
                 left -= 1 + Resting.listRecords(next) / PipelineLimits.RECORDS_PER_FETCH;
             } else if (next.flow != null) {
                 left--;

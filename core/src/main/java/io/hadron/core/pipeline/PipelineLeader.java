@@ -59,7 +59,10 @@ final class PipelineLeader {
             waits.followClock();
             state.pipelines
                     .values()
-                    .forEach(state.safeguarded ? resumptions::inherit : attempts::failInherited);
+                    .forEach(
+                            state.rules.attemptsOutliveWorkers()
+                                    ? resumptions::inherit
+                                    : attempts::failInherited);
         }
     }
 
@@ -97,9 +100,9 @@ final class PipelineLeader {
             case PipelineInput.EndWaits in -> waits.end(in);
             case PipelineInput.RereadDone in ->
                     record.decideLazily(new PipelineEntry.Reread(in.pipeline()));
-            case PipelineInput.Upgrade _ -> intake.upgrade(driverMs);
-            case PipelineInput.Safeguard _ -> intake.safeguard(driverMs);
-            case PipelineInput.BeginRows _ -> intake.beginRows(driverMs);
+            case PipelineInput.Upgrade _ -> intake.raiseRules(PipelineRules.DELAYS, driverMs);
+            case PipelineInput.Safeguard _ -> intake.raiseRules(PipelineRules.OUTCOMES, driverMs);
+            case PipelineInput.BeginRows _ -> intake.raiseRules(PipelineRules.ROWS, driverMs);
             case PipelineInput.Pace in ->
                     record.decide(new PipelineEntry.Paced(in.pipeline(), in.mostRunning()));
             case PipelineInput.BatchPlaced in ->
@@ -124,7 +127,7 @@ final class PipelineLeader {
             case PipelineInput.Resolve in ->
                     step = new Resolutions(state, record, clock).resolve(in);
             case PipelineInput.CloseIds in -> {
-                if (state.usesRows) {
+                if (state.rules.spillsInstances()) {
                     record.decideLazily(new PipelineEntry.IdsClosed(in.pipeline()));
                 }
             }
@@ -134,7 +137,7 @@ final class PipelineLeader {
             case PipelineInput.SetPaused in -> orders.pause(in);
             case PipelineInput.Define in -> define(in, driverMs);
             case PipelineInput.Restore in -> {
-                intake.upgrade(driverMs);
+                intake.raiseRules(PipelineRules.DELAYS, driverMs);
                 record.decide(new PipelineEntry.Restored(in.pipeline(), in.progress(), in.lost()));
             }
             case PipelineInput.Follow in ->
@@ -162,9 +165,9 @@ final class PipelineLeader {
             begin();
         }
         if (info.spec().needsOutcomes()) {
-            intake.safeguard(driverMs);
+            intake.raiseRules(PipelineRules.OUTCOMES, driverMs);
         } else if (info.spec().isWorkflow()) {
-            intake.upgrade(driverMs);
+            intake.raiseRules(PipelineRules.DELAYS, driverMs);
         }
         record.decide(
                 new PipelineEntry.Defined(
@@ -214,7 +217,8 @@ final class PipelineLeader {
     }
 
     private void shortenHistory(ObjectId id, int kept) {
-        if (state.upgraded && state.require(id).instances.history.size() > kept) {
+        if (state.rules.isAtLeast(PipelineRules.DELAYS)
+                && state.require(id).instances.history.size() > kept) {
             record.decideLazily(new PipelineEntry.Forgotten(id, kept));
         }
     }

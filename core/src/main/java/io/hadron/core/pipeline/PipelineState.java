@@ -54,20 +54,13 @@ final class PipelineState {
     /** The latest time in any entry. */
     long lastMs;
 
-    /** See {@link PipelineEntry.Upgraded}. */
-    boolean upgraded;
+    PipelineRules rules = PipelineRules.FIRST;
 
     /** The partition has had a workflow. */
     boolean workflows;
 
-    /** See {@link PipelineEntry.Safeguarded}. */
-    boolean safeguarded;
-
     /** An instance has had an {@link EventIdentity}, or a pipeline has been a copy. */
     boolean identified;
-
-    /** See {@link PipelineEntry.RowsBegun}. */
-    boolean usesRows;
 
     final Rows rows;
     final Shelving shelving = new Shelving(this);
@@ -95,7 +88,7 @@ final class PipelineState {
     }
 
     InputEvent storable(InputEvent event) {
-        return safeguarded ? event : event.withoutId();
+        return rules.routesEvents() ? event : event.withoutId();
     }
 
     void apply(PipelineEntry entry) {
@@ -105,7 +98,7 @@ final class PipelineState {
             case PipelineEntry.Safeguarded _ -> safeguarded();
             case PipelineEntry.RowsBegun _ -> rowsBegun();
             case PipelineEntry.Paced e -> {
-                Invariant.check(usesRows, "a pace before the rules of its level");
+                requireRules(PipelineRules.ROWS, "a pace");
                 require(e.pipeline()).mostRunning = e.mostRunning();
             }
             case Defined e -> defined(e);
@@ -115,7 +108,7 @@ final class PipelineState {
                 identified =
                         identified
                                 || e.events().stream().anyMatch(event -> event.identity() != null);
-                change(e.pipeline(), e.atMs(), p -> starts.started(p, e, upgraded));
+                change(e.pipeline(), e.atMs(), p -> starts.started(p, e));
             }
             case PipelineEntry.KeysChosen e -> {
                 identified = true;
@@ -180,7 +173,7 @@ final class PipelineState {
     }
 
     private void event(EventEntry entry) {
-        Invariant.check(safeguarded, "an entry of events before the rules of its level");
+        requireRules(PipelineRules.OUTCOMES, "an entry of events");
         Consumer<Pipeline> apply = pipeline -> pipeline.strays.apply(entry);
         if (entry instanceof EventEntry.Forwarded e) {
             change(e.pipeline(), e.received().atMs(), apply);
@@ -192,7 +185,7 @@ final class PipelineState {
     private void copied(Pipeline pipeline, CopyEntry entry) {
         if (pipeline.following == null) {
             Invariant.check(
-                    safeguarded && pipeline.instances.isEmpty(),
+                    rules.isAtLeast(PipelineRules.OUTCOMES) && pipeline.instances.isEmpty(),
                     "%s is copied over instances",
                     pipeline.name);
             pipeline.following = new Following(pipeline);
@@ -224,27 +217,38 @@ final class PipelineState {
 
     private void upgraded(Upgraded entry) {
         Invariant.check(isUsed(), "an upgrade before the first term");
-        Invariant.check(!upgraded, "a second upgrade");
-        upgraded = true;
+        Invariant.check(rules == PipelineRules.FIRST, "a second upgrade");
+        raiseRules(PipelineRules.DELAYS);
         for (ObjectId id : pipelines.keySet()) {
             change(id, entry.atMs(), pipeline -> pipeline.instances.freeKeys(entry.dueMs()));
         }
     }
 
     private void safeguarded() {
-        Invariant.check(upgraded && !safeguarded, "the rules of level 13 begin out of order");
-        safeguarded = true;
-        pipelines.values().forEach(Pipeline::safeguard);
-        // Events that were scouted before have no marks.
-        pipelines.values().forEach(each -> each.strays.offers.blurredTo = each.input.receivedTo);
+        raiseRules(PipelineRules.OUTCOMES);
+        for (Pipeline pipeline : pipelines.values()) {
+            // Events that were scouted before have no ids and no marks.
+            pipeline.waits.lacksIds = pipeline.input.receivedTo > 0;
+            pipeline.strays.offers.blurredTo = pipeline.input.receivedTo;
+        }
     }
 
     private void rowsBegun() {
-        Invariant.check(safeguarded && !usesRows, "the rules of level 16 begin out of order");
-        usesRows = true;
-        pipelines.values().forEach(pipeline -> pipeline.usesRows = true);
+        raiseRules(PipelineRules.ROWS);
         pipelines.values().forEach(pipeline -> pipeline.triggerIds.mark());
         shelving.mark();
+    }
+
+    private void raiseRules(PipelineRules next) {
+        Invariant.check(next.compareTo(rules) == 1, "the rules %s begin out of order", next);
+        rules = next;
+        pipelines.values().forEach(pipeline -> pipeline.follow(next));
+    }
+
+    private void requireRules(PipelineRules needed, String entry) {
+        if (!rules.isAtLeast(needed)) {
+            throw new InvariantViolation(entry + " before the upgrade to its rules");
+        }
     }
 
     private void defined(Defined entry) {
@@ -254,14 +258,15 @@ final class PipelineState {
                 "revision %d is not newer than the last one",
                 entry.revision());
         workflows |= entry.spec().isWorkflow();
-        Invariant.check(upgraded || !workflows, "a workflow before the upgrade");
+        Invariant.check(
+                rules.isAtLeast(PipelineRules.DELAYS) || !workflows,
+                "a workflow before the upgrade");
         pipelines.computeIfAbsent(entry.pipeline(), _ -> created(entry));
         change(
                 entry.pipeline(),
                 entry.atMs(),
                 pipeline -> {
-                    pipeline.safeguarded = safeguarded;
-                    if (safeguarded) {
+                    if (rules.routesEvents()) {
                         pipeline.strays.keepTypes();
                     }
                     pipeline.define(new Graph(entry.revision(), entry.spec()));
@@ -274,7 +279,7 @@ final class PipelineState {
         Pipeline pipeline =
                 new Pipeline(
                         entry.pipeline(), entry.name(), entry.start(), payloads, outputs, rows);
-        pipeline.usesRows = usesRows;
+        pipeline.rules = rules;
         Long formerHead = formerHeads.get(entry.name());
         if (formerHead != null) {
             pipeline.keyForms.renew(formerHead, entry.atMs() + pipeline.id.value());
@@ -314,7 +319,7 @@ final class PipelineState {
 
     private void unmatched(Unmatched entry) {
         // A snapshot of the older version would lose the count.
-        Invariant.check(upgraded, "%d unmatched events before the upgrade", entry.count());
+        requireRules(PipelineRules.DELAYS, "a count of unmatched events");
         Invariant.check(entry.count() > 0, "a count of %d unmatched events", entry.count());
         require(entry.pipeline()).unmatched += entry.count();
     }
@@ -322,14 +327,14 @@ final class PipelineState {
     private void forgotten(Forgotten entry) {
         Pipeline pipeline = require(entry.pipeline());
         int ended = pipeline.instances.history.size();
-        Invariant.check(upgraded, "the history is cut to %d before the upgrade", entry.kept());
+        requireRules(PipelineRules.DELAYS, "a cut of the history");
         Invariant.check(entry.kept() < ended, "a history of %d is cut to %d", ended, entry.kept());
         pipeline.shortenHistory(entry.kept());
     }
 
     private void restored(PipelineEntry.Restored entry) {
         Pipeline pipeline = require(entry.pipeline());
-        Invariant.check(upgraded, "a restore before the upgrade");
+        requireRules(PipelineRules.DELAYS, "a restore");
         Invariant.check(
                 pipeline.instances.isEmpty(), "%s is restored over instances", pipeline.name);
         pipeline.input.head = entry.progress().head();

@@ -189,7 +189,7 @@ public final class PipelineView {
      * {@code maxParallel} says, and so become rows twice.
      */
     public int startsPerTurn() {
-        return pipeline.usesRows ? PipelineLimits.FETCHED : Integer.MAX_VALUE;
+        return pipeline.rules.spillsInstances() ? PipelineLimits.FETCHED : Integer.MAX_VALUE;
     }
 
     /** Returns an estimate of the heap for one open instance, with its part of a snapshot. */
@@ -272,7 +272,7 @@ public final class PipelineView {
 
     /** Returns the parked tasks of a stage that may have had their effect. */
     public int uncertain(String stage) {
-        return pipeline.safeguarded
+        return pipeline.rules.tracksUnknownOutcomes()
                 ? Objects.requireNonNull(pipeline.stages.get(stage)).uncertain
                 : 0;
     }
@@ -431,7 +431,7 @@ public final class PipelineView {
 
     /** See {@link PipelineEntry.RowsBegun}. */
     public boolean usesRows() {
-        return pipeline.usesRows;
+        return pipeline.rules.spillsInstances();
     }
 
     /** See {@link PipelineEntry.Paced}. */

@@ -37,7 +37,7 @@ public final class PipelinesView {
 
     /** Tells whether the rules of feature level 13 apply. */
     public boolean isSafeguarded() {
-        return state.safeguarded;
+        return state.rules.isAtLeast(PipelineRules.OUTCOMES);
     }
 
     /** Returns the ids of all pipelines, ascending. */

@@ -50,7 +50,9 @@ record Resumptions(
         Worker worker = input.worker();
         Pipeline pipeline = state.pipelines.get(worker.pipeline());
         StageRun run =
-                pipeline == null || pipeline.following != null || !state.safeguarded
+                pipeline == null
+                                || pipeline.following != null
+                                || !state.rules.attemptsOutliveWorkers()
                         ? null
                         : pipeline.readTask(input.offset(), worker.stage(), input.item());
         if (run == null

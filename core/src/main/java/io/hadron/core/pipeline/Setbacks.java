@@ -28,7 +28,8 @@ record Setbacks(Pipeline pipeline, OutputLanes outputs) {
             run.state = StageRun.State.STOPPED;
         } else if (!hasLetters()
                 || run.awaitsResult()
-                || (pipeline.safeguarded && instance.graph.flow.recovering.get(run.stage))) {
+                || (pipeline.rules.tracksUnknownOutcomes()
+                        && instance.graph.flow.recovering.get(run.stage))) {
             // The last failure in the timeline may be that of another item.
             pipeline.park(run, atMs, run.item < 0 ? "" : reason);
         } else if (holdsLetter(run)) {
@@ -43,7 +44,7 @@ record Setbacks(Pipeline pipeline, OutputLanes outputs) {
     }
 
     private boolean holdsLetter(StageRun run) {
-        if (!pipeline.safeguarded || run.instance.flow == null) {
+        if (!pipeline.rules.tracksUnknownOutcomes() || run.instance.flow == null) {
             return false;
         }
         Debts debts = new Debts(run.instance, new Outlook(run.instance));

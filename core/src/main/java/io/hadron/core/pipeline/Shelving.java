@@ -42,7 +42,7 @@ final class Shelving {
     }
 
     long grownBytes() {
-        return state.usesRows
+        return state.rules.spillsInstances()
                 ? Math.max(0, looseBytes() - leftBytes)
                         + state.rows.changedBytes()
                         + sumOfIds(TriggerIds::grownBytes)
@@ -50,7 +50,7 @@ final class Shelving {
     }
 
     boolean isDue() {
-        return state.usesRows
+        return state.rules.spillsInstances()
                 && (state.rows.hasDropped()
                         || Math.max(0, looseBytes() - pinnedBytes)
                                         + state.rows.changedBytes()
@@ -60,7 +60,8 @@ final class Shelving {
 
     /** Implies {@link #isDue}. */
     boolean isCrowded() {
-        return state.usesRows && grownBytes() > state.rows.budget().dueBytes() / 2 * 3;
+        return state.rules.spillsInstances()
+                && grownBytes() > state.rows.budget().dueBytes() / 2 * 3;
     }
 
     /**
@@ -75,11 +76,11 @@ final class Shelving {
     boolean mayRead() {
         return !state.payloads.onDisk.isEmpty()
                 || isDue()
-                || (state.usesRows && sumOfIds(ids -> ids.mayRead() ? 1 : 0) > 0);
+                || (state.rules.spillsInstances() && sumOfIds(ids -> ids.mayRead() ? 1 : 0) > 0);
     }
 
     void run(Runnable onProgress) {
-        if (!state.usesRows) {
+        if (!state.rules.spillsInstances()) {
             return;
         }
         RowBudget budget = state.rows.budget();

@@ -45,12 +45,17 @@ final class SnapshotReader {
 
     private PipelineState read() {
         int version = in.readInt();
-        state.upgraded = version >= SnapshotWriter.UPGRADED && version <= SnapshotWriter.ROWS;
-        state.usesRows = version >= SnapshotWriter.ROWS;
-        state.safeguarded = version >= SnapshotWriter.SAFEGUARDED;
+        state.rules =
+                version >= SnapshotWriter.ROWS
+                        ? PipelineRules.ROWS
+                        : version >= SnapshotWriter.SAFEGUARDED
+                                ? PipelineRules.OUTCOMES
+                                : version >= SnapshotWriter.UPGRADED
+                                        ? PipelineRules.DELAYS
+                                        : PipelineRules.FIRST;
         state.identified = version >= SnapshotWriter.IDENTIFIED;
         flowParts = version >= SnapshotWriter.WORKFLOWS;
-        if (version != SnapshotWriter.VERSION && !state.upgraded) {
+        if (version < SnapshotWriter.VERSION || version > SnapshotWriter.ROWS) {
             throw new MalformedConsumerDataException("a snapshot of pipelines of a newer version");
         }
         state.term = in.readNumber();
@@ -58,7 +63,7 @@ final class SnapshotReader {
         state.payloads.passed(in.readNumber());
         state.outputs.epoch = in.readInt();
         state.outputs.batchBytes = in.readInt();
-        state.workflows = state.safeguarded ? in.readFlag() : flowParts;
+        state.workflows = state.rules.isAtLeast(PipelineRules.OUTCOMES) ? in.readFlag() : flowParts;
         Lists.each(
                 in,
                 () -> {
@@ -68,16 +73,16 @@ final class SnapshotReader {
                 });
         Lists.each(in, this::lane);
         Lists.each(in, this::pipeline);
-        if (state.upgraded) {
+        if (state.rules.isAtLeast(PipelineRules.DELAYS)) {
             state.pipelines.values().forEach(pipeline -> pipeline.unmatched = in.readNumber());
         }
         if (version >= SnapshotWriter.RESTORED) {
             state.pipelines.values().forEach(pipeline -> pipeline.keyIds = Lists.readPairs(in));
         }
-        if (state.safeguarded) {
+        if (state.rules.isAtLeast(PipelineRules.OUTCOMES)) {
             state.pipelines.values().forEach(pipeline -> pipeline.strays.read(in));
             for (Pipeline pipeline : state.pipelines.values()) {
-                if (state.usesRows) {
+                if (state.rules.spillsInstances()) {
                     pipeline.triggerIds.readWithRows(in);
                 } else {
                     pipeline.triggerIds.read(in);
@@ -85,7 +90,7 @@ final class SnapshotReader {
             }
             state.pipelines.values().forEach(pipeline -> pipeline.waits.lacksIds = in.readFlag());
         }
-        if (state.usesRows) {
+        if (state.rules.spillsInstances()) {
             state.identified = in.readFlag();
             state.pipelines.values().forEach(pipeline -> pipeline.shelf.read(in));
             state.shelving.mark();
@@ -138,9 +143,9 @@ final class SnapshotReader {
                         state.payloads,
                         state.outputs,
                         state.rows);
-        pipeline.usesRows = state.usesRows;
+        pipeline.rules = state.rules;
         state.pipelines.put(pipeline.id, pipeline);
-        pipeline.safeguarded = state.safeguarded;
+
         pipeline.paused = in.readFlag();
         pipeline.deadLetter = in.readTarget();
         Arrays.setAll(
@@ -197,14 +202,17 @@ final class SnapshotReader {
         if (in.readFlag()) {
             instance.inLane = true;
             instance.before = in.readSigned();
-            if (!state.usesRows) {
+            if (!state.rules.spillsInstances()) {
                 boolean _ = in.readFlag(); // tells older versions the end of the line
             }
         }
         if (flowParts && in.readFlag()) {
             FlowCodec.Reader reader =
                     new FlowCodec.Reader(
-                            in, this::text, () -> state.payloads.hold(blob()), state.safeguarded);
+                            in,
+                            this::text,
+                            () -> state.payloads.hold(blob()),
+                            state.rules.isAtLeast(PipelineRules.OUTCOMES));
             instance.flow = reader.flow();
             reader.progress(instance);
         } else {
@@ -252,7 +260,7 @@ final class SnapshotReader {
         run.number = in.readInt();
         run.dueMs = in.readNumber();
         run.worker = text();
-        if (state.safeguarded) {
+        if (state.rules.isAtLeast(PipelineRules.OUTCOMES)) {
             FlowCodec.readMarks(in, run);
         }
         if (run.state == StageRun.State.DONE && !run.spec().outputs().isEmpty()) {

@@ -42,15 +42,15 @@ final class SnapshotWriter {
 
     private final FlowCodec.Writer flows;
     private final boolean workflows;
-    private final boolean safeguarded;
+    private final boolean withOutcomes;
     private final boolean identified;
 
     private SnapshotWriter(PipelineState state, Runnable onChunk) {
         this.out = new ByteWriter(onChunk);
-        this.flows = new FlowCodec.Writer(out, this::text, this::write, state.safeguarded);
-        this.safeguarded = state.safeguarded;
-        this.identified = state.identified || state.usesRows;
-        this.workflows = state.workflows || safeguarded;
+        this.withOutcomes = state.rules.isAtLeast(PipelineRules.OUTCOMES);
+        this.flows = new FlowCodec.Writer(out, this::text, this::write, withOutcomes);
+        this.identified = state.identified || state.rules.spillsInstances();
+        this.workflows = state.workflows || withOutcomes;
     }
 
     static List<byte[]> encode(PipelineState state, Runnable onChunk) {
@@ -65,33 +65,39 @@ final class SnapshotWriter {
                 state.pipelines.values().stream().anyMatch(pipeline -> !pipeline.keyIds.isEmpty());
         numbers(
                 out,
-                safeguarded
-                        ? (state.usesRows ? ROWS : identified ? IDENTIFIED : SAFEGUARDED)
+                withOutcomes
+                        ? (state.rules.spillsInstances()
+                                ? ROWS
+                                : identified ? IDENTIFIED : SAFEGUARDED)
                         : workflows
                                 ? WORKFLOWS
-                                : restored ? RESTORED : state.upgraded ? UPGRADED : VERSION,
+                                : restored
+                                        ? RESTORED
+                                        : state.rules.isAtLeast(PipelineRules.DELAYS)
+                                                ? UPGRADED
+                                                : VERSION,
                 state.term,
                 state.lastMs,
                 state.payloads.position(),
                 state.outputs.epoch,
                 state.outputs.batchBytes);
-        if (safeguarded) {
+        if (withOutcomes) {
             out.writeFlag(state.workflows);
         }
         Lists.write(
                 out, state.payloads.spans(), span -> numbers(out, span.logOffset, span.position));
         Lists.write(out, state.outputs.lanes.values(), this::write);
         Lists.write(out, state.pipelines.values(), this::write);
-        if (state.upgraded) {
+        if (state.rules.isAtLeast(PipelineRules.DELAYS)) {
             state.pipelines.values().forEach(pipeline -> out.writeNumber(pipeline.unmatched));
         }
         if (restored || workflows) {
             state.pipelines.values().forEach(pipeline -> Lists.writePairs(out, pipeline.keyIds));
         }
-        if (state.safeguarded) {
+        if (withOutcomes) {
             state.pipelines.values().forEach(pipeline -> pipeline.strays.write(out));
             for (Pipeline pipeline : state.pipelines.values()) {
-                if (state.usesRows) {
+                if (state.rules.spillsInstances()) {
                     pipeline.triggerIds.writeWithRows(out);
                 } else {
                     pipeline.triggerIds.write(out);
@@ -99,7 +105,7 @@ final class SnapshotWriter {
             }
             state.pipelines.values().forEach(pipeline -> out.writeFlag(pipeline.waits.lacksIds));
         }
-        if (state.usesRows) {
+        if (state.rules.spillsInstances()) {
             out.writeFlag(state.identified);
             state.pipelines.values().forEach(pipeline -> pipeline.shelf.write(out));
         }
@@ -213,7 +219,7 @@ final class SnapshotWriter {
         out.writeFlag(instance.inLane);
         if (instance.inLane) {
             out.writeSigned(instance.before);
-            if (!pipeline.usesRows) {
+            if (!pipeline.rules.spillsInstances()) {
                 out.writeFlag(
                         pipeline.following != null
                                 || pipeline.instances.lanes.behind(instance) < 0);
@@ -256,7 +262,7 @@ final class SnapshotWriter {
         out.writeSigned(run.sinceMs - run.instance.startedMs);
         numbers(out, Stored.STATES.indexOf(run.state), run.attempts, run.number, run.dueMs);
         text(run.worker);
-        if (safeguarded) {
+        if (withOutcomes) {
             FlowCodec.writeMarks(out, run);
         }
         for (StageRun.Result result : run.results()) {

@@ -115,7 +115,7 @@ sealed class StageRun permits EachRun {
 
     /** Tells whether the run may have had its effect, although it has no result. */
     boolean isUncertain() {
-        return instance.graph.safeguarded
+        return instance.graph.rules.tracksUnknownOutcomes()
                 && state != State.DONE
                 && !is(Mark.REJECTED)
                 && (attempts > 0 || is(Mark.TRIED) || mayBeAtWorker());

@@ -14,10 +14,7 @@ final class StartApplier {
         this.payloads = payloads;
     }
 
-    /**
-     * @param upgraded see {@link PipelineEntry.Upgraded}
-     */
-    void started(Pipeline pipeline, Started entry, boolean upgraded) {
+    void started(Pipeline pipeline, Started entry) {
         Invariant.check(
                 entry.reading() == Reading.READ || entry.events().isEmpty(),
                 "events at offset %d, which was not read",
@@ -41,7 +38,7 @@ final class StartApplier {
                         Blob _ = payloads.next(event.size());
                         pipeline.count(Pipeline.Count.DUPLICATES, 1);
                     } else {
-                        start(pipeline, event, entry.atMs(), upgraded);
+                        start(pipeline, event, entry.atMs());
                     }
                 }
             }
@@ -58,7 +55,7 @@ final class StartApplier {
                         event, atMs, spec.events().dedupeOrDefault().toMillis());
     }
 
-    private void start(Pipeline pipeline, InputEvent event, long atMs, boolean upgraded) {
+    private void start(Pipeline pipeline, InputEvent event, long atMs) {
         Instance instance =
                 new Instance(
                         event.offset(),
@@ -76,7 +73,7 @@ final class StartApplier {
         pipeline.instances.add(instance);
         pipeline.keys.add(instance);
         pipeline.resting.open(instance);
-        if (!upgraded || event.dueMs() == 0) {
+        if (!pipeline.rules.delayedEventsFreeTheirKey() || event.dueMs() == 0) {
             pipeline.instances.joinLane(instance);
         }
         pipeline.count(Pipeline.Count.STARTED, 1);
@@ -109,7 +106,10 @@ final class StartApplier {
         InstanceTable instances = pipeline.instances;
         Invariant.check(
                 instances.nextWakeMs() <= entry.dueMs(), "no delay ends by %d", entry.dueMs());
-        for (int left = pipeline.usesRows ? PipelineLimits.FETCHED : Integer.MAX_VALUE;
+        for (int left =
+                        pipeline.rules.spillsInstances()
+                                ? PipelineLimits.FETCHED
+                                : Integer.MAX_VALUE;
                 left > 0 && instances.nextWakeMs() <= entry.dueMs();
                 left--) {
             instances.wake(instances.fetchDelayed());

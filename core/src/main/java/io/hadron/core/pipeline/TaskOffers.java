@@ -114,11 +114,11 @@ final class TaskOffers {
         worker.crew.untaken.add(offer);
         boolean confirm = run.attempts > 0 || run.offeredBefore || run.mayBeAtWorker();
         boolean watched =
-                state.safeguarded
+                state.rules.tracksUnknownOutcomes()
                         && (run.spec().parksUnknown() || !instance.graph.flow.recovering.isEmpty())
                         && !instance.graph.flow.recovering.get(run.stage);
         confirm |= watched && worker.pulls();
-        offer.unlogged = !state.safeguarded || (!confirm && !watched);
+        offer.unlogged = !state.rules.tracksUnknownOutcomes() || (!confirm && !watched);
         if (watched && !confirm) {
             // The entry shares the record of the start or the result that made room for the task.
             record.decide(new PipelineEntry.Marked(offer.ref(), now, PipelineEntry.Fact.LENT));

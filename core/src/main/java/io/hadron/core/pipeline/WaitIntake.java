@@ -25,7 +25,7 @@ record WaitIntake(
     }
 
     boolean canAdmit() {
-        if (state.workflows || state.usesRows) {
+        if (state.workflows || state.rules.spillsInstances()) {
             for (Pipeline pipeline : state.pipelines.values()) {
                 if (admits(pipeline)) {
                     return true;
@@ -86,7 +86,7 @@ record WaitIntake(
     }
 
     private boolean deliver(PipelineInput.EventRead read, long below) {
-        if (state.safeguarded) {
+        if (state.rules.routesEvents()) {
             return events.deliver(read, below);
         }
         PipelineEntry.Received entry =
@@ -110,7 +110,10 @@ record WaitIntake(
                 left > 0 && waits.isDue(input.dueMs(), input.below());
                 left--) {
             Instance next = pipeline.instances.require(pipeline.resting.nextTimer().offset());
-            left -= state.usesRows ? next.flow().listBytes / LIST_BYTES_PER_INSTANCE : 0;
+            left -=
+                    state.rules.spillsInstances()
+                            ? next.flow().listBytes / LIST_BYTES_PER_INSTANCE
+                            : 0;
             if (!events.cancelIfDue(pipeline, next)) {
                 record.decide(
                         new PipelineEntry.TimedOut(

@@ -78,7 +78,7 @@ final class Waits {
                                 offset < entry.below()
                                         && taking.test(pipeline.instances.require(offset)));
         // A dead letter collects its events for a redrive.
-        return !open.isEmpty() || !pipeline.safeguarded
+        return !open.isEmpty() || !pipeline.rules.routesEvents()
                 ? open
                 : pipeline.instances.letters(event.keyHash(), event.keyCheck()).stream()
                         .filter(taking)
@@ -118,7 +118,7 @@ final class Waits {
     void received(Received entry) {
         InputEvent event = entry.event();
         pipeline.input.receivedTo = Math.max(pipeline.input.receivedTo, event.offset() + 1);
-        if (pipeline.safeguarded) {
+        if (pipeline.rules.routesEvents()) {
             pipeline.strays.received(event);
         }
         post(
