@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.pipeline.EventInput;
 import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.OfferPosition;
 import io.hadron.core.pipeline.PipelineLimits;
 import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.StraysView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -90,7 +90,7 @@ final class OfferPages implements InputReader.Receiver {
                     new EventInput.Hand(
                             siblings.id,
                             partition,
-                            new StraysView.Position(ask.getPassed(), ask.getTakenList())));
+                            new OfferPosition(ask.getPassed(), ask.getTakenList())));
         }
         passed = Math.max(passed, ask.getPassed());
         seen = Math.max(seen, ask.getFrom());

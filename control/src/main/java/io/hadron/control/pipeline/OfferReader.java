@@ -2,10 +2,11 @@ package io.hadron.control.pipeline;
 
 import io.hadron.core.pipeline.EventInput;
 import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.OfferPosition;
 import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineOutcome;
 import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.StraysView;
+import io.hadron.core.pipeline.SeenInput;
 import io.hadron.proto.wire.peer.EventAsk;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.EventPage;
@@ -36,7 +37,7 @@ final class OfferReader {
 
     private long number;
     private long cursor;
-    private StraysView.Sight sight;
+    private SeenInput sight;
     private boolean called = true;
     private boolean passing;
 
@@ -62,14 +63,14 @@ final class OfferReader {
         this.writer = siblings.writer;
         this.partition = partition;
         this.memory = new TransferMemory(writer, false, () -> parts = NO_BYTES);
-        this.source = partition == siblings.own ? EventInput.HERE : partition;
+        this.source = partition == siblings.own ? InputEvent.HERE : partition;
         this.number = writer.log.term() << 40;
         this.cursor = position(view).passed();
         this.sight = view.strays().sight(partition);
     }
 
-    private StraysView.Position position(PipelineView view) {
-        return view.strays().sources().getOrDefault(partition, StraysView.Position.START);
+    private OfferPosition position(PipelineView view) {
+        return view.strays().sources().getOrDefault(partition, OfferPosition.START);
     }
 
     /** The source has offers that this partition has not seen. */
@@ -145,7 +146,7 @@ final class OfferReader {
     }
 
     private void ask(PipelineView view, List<Long> wanted) {
-        StraysView.Position position = position(view);
+        OfferPosition position = position(view);
         EventAsk next =
                 EventAsk.newBuilder()
                         .setNumber(++number)
@@ -188,14 +189,14 @@ final class OfferReader {
      * The source has lost the offsets from the page's next one on. A new pass begins below them.
      */
     private void goBack(EventPage cut, PipelineView view) {
-        StraysView.Position old = position(view);
-        sight = new StraysView.Sight(cut.getNext(), cut.getOrigin());
+        OfferPosition old = position(view);
+        sight = new SeenInput(cut.getNext(), cut.getOrigin());
         cursor = Math.min(old.passed(), sight.end());
         List<Long> taken = old.taken().stream().filter(offset -> offset < sight.end()).toList();
         writer.step(new EventInput.SeeOffers(siblings.id, partition, sight));
         writer.step(
                 new EventInput.PassOffers(
-                        siblings.id, partition, new StraysView.Position(cursor, taken)));
+                        siblings.id, partition, new OfferPosition(cursor, taken)));
         open = new OpenOffers();
         largeBytes = 0;
         parts = NO_BYTES;
@@ -236,14 +237,14 @@ final class OfferReader {
             }
         }
         if (next.getNext() > sight.end()) {
-            sight = new StraysView.Sight(next.getNext(), next.getOrigin());
+            sight = new SeenInput(next.getNext(), next.getOrigin());
         }
         cursor = wanted.isEmpty() ? next.getNext() : wanted.getFirst();
-        StraysView.Position old = position(view);
+        OfferPosition old = position(view);
         // Even an unchanged position is logged for a new source, so that the next leader asks it.
         if (next.getRead() || !old.taken().isEmpty()) {
             var position =
-                    new StraysView.Position(
+                    new OfferPosition(
                             Math.max(old.passed(), Math.min(cursor, open.first())), taken);
             if (!position.equals(view.strays().sources().get(partition))) {
                 if (sight.origin() != 0) {

@@ -3,6 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.pipeline.PipelineHeap;
 import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.storage.SpaceState;
@@ -70,7 +71,7 @@ record RowLimits(ObjectId id, PipelineWriter writer) {
         // A pipeline with a few rows may send the events that end the others.
         return view.rowBytes() < HeapAccount.SMALL_BYTES
                 // Below feature level 16 only the heap bounds instances, and an upgrade stops none.
-                || !writer.partition.heap().rowsExceedHeap(PipelineView.RESIDENT_BYTES)
+                || !writer.partition.heap().rowsExceedHeap(PipelineHeap.RESIDENT_BYTES)
                 // Only the head frees marks. If it waited too, no instance would ever end.
                 || !allowsScout(view);
     }

@@ -270,7 +270,7 @@ public final class StateExports {
     }
 
     public static StateSummary.Builder summary(PipelineView view, StreamController partition) {
-        StateExport.Summary work = view.copySummary();
+        PipelineView.CopySummary work = view.copySummary();
         long firstOffset = partition.firstOffset();
         StateSummary.Builder summary = StateSummary.newBuilder().setLowMark(firstOffset);
         if (PipelineBacklog.lag(view, partition) > 0) {

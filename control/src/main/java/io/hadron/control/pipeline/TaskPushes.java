@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.FlowInputs;
 import io.hadron.core.pipeline.Graph;
 import io.hadron.core.pipeline.PipelineEntry;
 import io.hadron.core.pipeline.StageKey;
@@ -76,17 +77,17 @@ record TaskPushes(Worker worker, PipelineWriter writer) {
     }
 
     private TaskHead.Builder head(Task task) {
-        Task.Detail detail = task.detail();
+        FlowInputs.Detail detail = task.detail();
         int item = detail == null ? PipelineEntry.Ref.NO_ITEM : detail.item();
         TaskHead.Builder head = TaskHead.newBuilder().setKey(text(task.key(), task.run(), item));
         if (detail != null) {
             head.addAllInputCounts(detail.counts())
                     .setIndex(Math.max(0, detail.item()))
                     .setCancelling(detail.cancelling());
-            Task.Cause cause = detail.cause();
+            FlowInputs.Cause cause = detail.cause();
             if (cause != null) {
                 head.getCauseBuilder().setStage(cause.stage()).setReason(cause.reason());
-                Task.Doubt doubt = cause.doubt();
+                FlowInputs.Doubt doubt = cause.doubt();
                 if (doubt != null) {
                     head.getCauseBuilder()
                             .setUncertainStage(doubt.stage())

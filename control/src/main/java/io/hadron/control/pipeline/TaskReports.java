@@ -86,7 +86,7 @@ final class TaskReports {
             first += report.getOutputsCount();
             if (refusal != null) {
                 response.addRefusals(TaskRefusal.newBuilder().setReport(i).setFailure(refusal));
-            } else if (writer.view.isCancelling(from.worker, report.getToken())) {
+            } else if (from.worker.isCancelling(report.getToken())) {
                 response.addCancelling(i);
             }
             writer.limit();
@@ -240,7 +240,7 @@ final class TaskReports {
             List<ReportedOutput> outputs,
             List<Completion> completions)
             throws Refused {
-        PipelinesView.Held held = writer.view.held(worker, report.getToken());
+        PipelinesView.Held held = worker.task(report.getToken());
         if (held == null) {
             // This frees the place of the stale task. A return would say that it has not run.
             return accepts(new PipelineInput.Fail(worker, report.getToken(), 0, "", BACK_OFF));

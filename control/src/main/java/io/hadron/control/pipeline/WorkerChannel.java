@@ -131,7 +131,7 @@ public final class WorkerChannel {
             List<Blob> blobs = new ArrayList<>();
             for (long bytes = 0; bytes < most && !outgoing.isEmpty(); ) {
                 Task task = outgoing.remove();
-                if (writer.view.held(worker, task.token()) == null) {
+                if (worker.task(task.token()) == null) {
                     writer.step(new PipelineInput.GiveBack(worker, task.token()));
                     writer.queueFlush();
                     continue;
@@ -186,7 +186,7 @@ public final class WorkerChannel {
     }
 
     private boolean isDue(Task task) {
-        return !closed && writer.view.held(worker, task.token()) != null;
+        return !closed && worker.task(task.token()) != null;
     }
 
     /** Large inputs go to direct memory, from which the socket takes them without a copy. */

@@ -134,8 +134,7 @@ final class AttemptApplier {
                             index,
                             instance.hops + 1,
                             null,
-                            EventIdentity.ofRecord(
-                                    pipeline, run, declared.name() + "/" + position)));
+                            run.recordId(pipeline, declared.name() + "/" + position)));
         }
         return result;
     }

@@ -94,13 +94,13 @@ final class Attempts {
 
     /** Counts the attempt, unless it is counted already. Returns null if the task is stale. */
     @Nullable Offer take(Worker worker, long token) {
-        Offer offer = crews.live(worker, token);
+        Offer offer = worker.live(token);
         if (offer != null && !offer.isTaken()) {
             record.decideLazily(new Taken(offer.ref(), clock.nowMs(), worker.name));
             if (worker.pulls() && worker.crew.pipeline.rules.attemptsOutliveWorkers()) {
                 mark(offer.ref(), Fact.PULLED);
             }
-            offer.run.offer = offer; // every entry about a stage ends its offer
+            offer.run.setLease(offer); // every entry about a stage ends its offer
             worker.crew.untaken.remove(offer);
             limit(offer, clock.nowMs() + offer.run.spec().timeout().toMillis());
         }
@@ -113,7 +113,7 @@ final class Attempts {
      */
     void presumeTaken(Instance instance) {
         for (StageRun task : instance.tasks()) {
-            Offer offer = task.offer;
+            Offer offer = Offer.of(task);
             if (offer != null
                     && !offer.isTaken()
                     && offer.unlogged
@@ -125,7 +125,7 @@ final class Attempts {
 
     /** Tells whether a pause or a cancellation keeps a worker from beginning a task. */
     private boolean isCalledOff(Worker worker, long token) {
-        Offer offer = crews.live(worker, token);
+        Offer offer = worker.live(token);
         if (offer != null && offer.isTaken()) {
             return offer.presumed;
         }
@@ -204,7 +204,7 @@ final class Attempts {
     }
 
     void giveBack(Worker worker, long token) {
-        Offer offer = crews.live(worker, token);
+        Offer offer = worker.live(token);
         if (offer != null && offer.isTaken()) {
             if (offer.presumed) {
                 release(worker, token);
@@ -234,9 +234,9 @@ final class Attempts {
     }
 
     private void requeue(Worker worker, long token) {
-        Offer offer = crews.live(worker, token);
+        Offer offer = worker.live(token);
         if (offer != null) {
-            offer.run.offer = null;
+            offer.run.setLease(null);
             worker.crew.pipeline.queue(offer.run).queue(offer.run);
         }
         release(worker, token);
@@ -283,7 +283,7 @@ final class Attempts {
     void takeBackAll(Worker worker, boolean lost) {
         boolean outlive = worker.crew.pipeline.rules.attemptsOutliveWorkers();
         for (long token : List.copyOf(worker.held.keySet())) {
-            Offer offer = crews.live(worker, token);
+            Offer offer = worker.live(token);
             if (offer == null || !offer.isTaken()) {
                 requeue(worker, token);
             } else if (outlive && worker.pulls()) {
@@ -300,26 +300,12 @@ final class Attempts {
 
     /** Ends the attempts that were running under the previous leader, below feature level 13. */
     void failInherited(Pipeline pipeline) {
-        for (StageRun run : taken(pipeline)) {
+        for (StageRun run : pipeline.instances.takenRuns()) {
             // A dead letter of a parallel stage may have ended the instance.
             if (!run.instance.phase.isEnded()) {
                 interrupt(pipeline.ref(run), run, "the partition got a new leader");
             }
         }
-    }
-
-    static List<StageRun> taken(Pipeline pipeline) {
-        List<StageRun> taken = new ArrayList<>();
-        for (Instance instance : pipeline.instances.resident.values()) {
-            for (StageRun run : instance.runs) {
-                if (run != null && run.state == StageRun.State.TAKEN) {
-                    run.tasks().stream()
-                            .filter(task -> task.state == StageRun.State.TAKEN)
-                            .forEach(taken::add);
-                }
-            }
-        }
-        return taken;
     }
 
     private void interrupt(Ref ref, StageRun run, String reason) {

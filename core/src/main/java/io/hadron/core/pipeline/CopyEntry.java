@@ -52,7 +52,7 @@ public sealed interface CopyEntry extends PipelineEntry.OfCopies {
                     new Staged(
                             id,
                             new CopyItem(
-                                    Stored.read(in, CopyItem.KINDS),
+                                    EntryEnums.read(in, CopyItem.KINDS),
                                     in.readNumber(),
                                     CopyItem.readBytes(in)));
             case MERGED -> new Merged(id, in.readInt());

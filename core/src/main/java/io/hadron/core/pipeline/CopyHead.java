@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.rows.Rows;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +38,16 @@ final class CopyHead {
         // The copy of an empty copy must not run its whole input either.
         out.writeFlag(
                 pipeline.paused || (pipeline.following != null && !pipeline.following.complete));
+    }
+
+    /** Decodes that state without a change of the pipeline, and returns the head of its input. */
+    static long inputHead(ByteReader in, Pipeline pipeline) {
+        PayloadTable none = new PayloadTable();
+        Pipeline scratch =
+                new Pipeline(
+                        pipeline.id, pipeline.name, 0, none, new OutputLanes(none), Rows.none());
+        boolean _ = read(in, scratch);
+        return scratch.input.head;
     }
 
     /** Replaces that state, and returns whether the source is paused. */

@@ -92,7 +92,7 @@ final class CopyRow {
                     "instance " + offset + " has an unknown revision");
         }
         Instance instance = new Instance(offset, graph, in.readSigned(), payloads.get());
-        instance.phase = Stored.read(in, Stored.PHASES);
+        instance.phase = EntryEnums.read(in, Stored.PHASES);
         instance.run = in.readInt();
         instance.hops = (short) in.readInt();
         instance.startedMs = in.readNumber();
@@ -163,5 +163,20 @@ final class CopyRow {
             blobs.add(new Blob(Blob.TIMEOUT.span, 0, size));
             return blobs.getLast();
         };
+    }
+
+    /** Returns the outputs of a pipeline that are not in their streams yet. */
+    static List<CopyRow> unplaced(Pipeline pipeline, OutputLanes lanes) {
+        if (pipeline.following != null) {
+            return List.copyOf(pipeline.following.unplaced);
+        }
+        List<CopyRow> rows = new ArrayList<>();
+        for (OutputLane lane : lanes.busy.values()) {
+            lane.batches.stream()
+                    .flatMap(batch -> batch.outputs.stream())
+                    .filter(output -> output.ref().pipeline().equals(pipeline.id))
+                    .forEach(output -> rows.add(of(lane, output)));
+        }
+        return rows;
     }
 }

@@ -7,10 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The workers of all stages. They are not stored, so a follower has none. */
-final class Crews {
+final class Crews implements WorkerTable {
     private final PipelineState state;
     private final SortedMap<Key, Crew> crews =
             new TreeMap<>(Comparator.comparing(Key::pipeline).thenComparing(Key::stage));
@@ -36,7 +37,7 @@ final class Crews {
         Crew crew =
                 crews.computeIfAbsent(
                         new Key(pipeline.id, input.stage()), key -> new Crew(pipeline, key.stage));
-        Worker worker = new Worker(crew, input.name(), input.window());
+        Worker worker = new Worker(state, crew, input.name(), input.window());
         worker.buildsKeys = input.buildsKeys();
         if (worker.buildsKeys) {
             keyBuilders.add(worker);
@@ -65,21 +66,9 @@ final class Crews {
         crews.keySet().removeIf(key -> key.pipeline.equals(pipeline));
     }
 
-    /** Returns the offer of a task, or null if the task is stale. */
-    @Nullable Offer live(Worker worker, long token) {
-        Offer offer = worker.held.get(token);
-        return offer != null && offer.isLive() && state.pipelines.containsKey(worker.pipeline())
-                ? offer
-                : null;
-    }
-
     /** Tells whether the run of an offer, live or not, is still part of a running instance. */
     boolean isCurrent(Offer offer) {
-        StageRun run = offer.run;
-        return state.pipelines.containsKey(offer.worker.pipeline())
-                && run.instance.phase == Phase.RUNNING
-                && run.stage < run.instance.runs.length
-                && run.equals(run.instance.task(run.stage, run.item));
+        return state.pipelines.containsKey(offer.worker.pipeline()) && offer.run.isCurrent();
     }
 
     /** Tells whether a worker of the pipeline builds its keys itself. */
@@ -91,8 +80,48 @@ final class Crews {
         return crews.values();
     }
 
-    List<Worker> workers(ObjectId pipeline, String stage) {
-        Crew crew = crews.get(new Key(pipeline, stage));
-        return crew == null ? List.of() : List.copyOf(crew.workers);
+    private Stream<Worker> workers(ObjectId pipeline, String stage) {
+        return Stream.ofNullable(crews.get(new Key(pipeline, stage)))
+                .flatMap(crew -> crew.workers.stream());
+    }
+
+    @Override
+    public List<String> names(ObjectId pipeline, String stage) {
+        return workers(pipeline, stage).map(worker -> worker.name).sorted().toList();
+    }
+
+    @Override
+    public Stream<StageRun> offeredRuns(ObjectId pipeline, String stage) {
+        return workers(pipeline, stage)
+                .flatMap(worker -> worker.held.values().stream())
+                .filter(Offer::isLive)
+                .map(offer -> offer.run);
+    }
+
+    @Override
+    public long askingWorkers(Pipeline pipeline) {
+        return all().stream()
+                .filter(crew -> crew.pipeline.equals(pipeline) && crew.queue() != null)
+                .flatMap(crew -> crew.workers.stream())
+                .filter(worker -> worker.window > 0)
+                .count();
+    }
+
+    @Override
+    public int heldTasks() {
+        return all().stream()
+                .flatMap(crew -> crew.workers.stream())
+                .mapToInt(worker -> worker.held.size())
+                .sum();
+    }
+
+    @Override
+    public StageKey key(Pipeline pipeline, Instance instance, String stage) {
+        return new TaskKeys(pipeline, this).of(instance, stage);
+    }
+
+    @Override
+    public @Nullable String unservedStage(Pipeline pipeline) {
+        return new TaskKeys(pipeline, this).unservedStage();
     }
 }

@@ -71,12 +71,12 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
     boolean deliver(PipelineInput.EventRead read, long below) {
         Pipeline pipeline = state.require(read.pipeline());
         PipelineEntry.Received entry = entry(read, below);
-        boolean cancels = cancel(pipeline, entry, EventInput.HERE);
+        boolean cancels = cancel(pipeline, entry, InputEvent.HERE);
         if (!pipeline.waits.receivers(entry, 1).isEmpty()) {
             record.decide(entry, List.of(read.bytes()));
             return true;
         }
-        boolean claimed = cancels || isRepeat(pipeline, entry.event(), EventInput.HERE);
+        boolean claimed = cancels || isRepeat(pipeline, entry.event(), InputEvent.HERE);
         if (claimed && !pipeline.strays.offers.isMarked(entry.event().offset())) {
             record.decideLazily(
                     new EventEntry.Claimed(pipeline.id, List.of(entry.event().offset())));

@@ -43,17 +43,15 @@ public sealed interface EventEntry extends PipelineEntry.OfEvents {
     record OffersClosed(ObjectId pipeline, long below) implements EventEntry {}
 
     /** This partition has looked at offers of a source. */
-    record OffersPassed(ObjectId pipeline, int source, StraysView.Position position)
+    record OffersPassed(ObjectId pipeline, int source, OfferPosition position)
             implements EventEntry {}
 
     /** Records have missed their purpose. */
     record StrayNoted(ObjectId pipeline, Stray stray) implements EventEntry {}
 
     /** The next position in a source's offers rests on this part of its input. From level 14 on. */
-    record OffersSeen(ObjectId pipeline, int source, StraysView.Sight sight)
-            implements EventEntry {}
+    record OffersSeen(ObjectId pipeline, int source, SeenInput sight) implements EventEntry {}
 
     /** Another partition reports its position, and the events that it took. From level 14 on. */
-    record Handed(ObjectId pipeline, int taker, StraysView.Position position)
-            implements EventEntry {}
+    record Handed(ObjectId pipeline, int taker, OfferPosition position) implements EventEntry {}
 }

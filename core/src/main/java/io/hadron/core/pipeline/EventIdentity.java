@@ -2,7 +2,6 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -20,35 +19,6 @@ public record EventIdentity(long origin, @Nullable UUID work) {
         if (origin <= 0) {
             throw new IllegalArgumentException("an origin must be positive: " + origin);
         }
-    }
-
-    /** Returns the id of a record that a task makes, or null. Part of the stored format. */
-    static @Nullable UUID ofRecord(Pipeline pipeline, StageRun task, String record) {
-        EventIdentity event = task.instance.identity;
-        if (event == null) {
-            long salt = pipeline.keyForms.salt();
-            if (salt == 0) {
-                return null;
-            }
-            event = new EventIdentity(salt, null);
-        }
-        String cause =
-                event.work != null
-                        ? event.work.toString()
-                        : event.origin + "/" + task.instance.offset;
-        String name =
-                pipeline.name
-                        + "@"
-                        + cause
-                        + "#"
-                        + task.number
-                        + "/"
-                        + task.spec().name()
-                        + "/"
-                        + task.item
-                        + "/"
-                        + record;
-        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns another identity for each positive number. Part of the stored format. */

@@ -5,8 +5,6 @@ import java.util.List;
 
 /** The inputs by which events find their instances, once the rules of feature level 13 apply. */
 public sealed interface EventInput extends PipelineInput.OfEvents {
-    /** Stands for this partition as the source of an event. */
-    int HERE = -1;
 
     /**
      * Replaces {@link PipelineInput.EventRead}. The outcome is {@link PipelineOutcome.Stale} if the
@@ -33,15 +31,15 @@ public sealed interface EventInput extends PipelineInput.OfEvents {
     record CloseOffers(ObjectId pipeline, long below) implements EventInput {}
 
     /** See {@link EventEntry.OffersPassed}. It must share a record with the events taken. */
-    record PassOffers(ObjectId pipeline, int source, StraysView.Position position)
+    record PassOffers(ObjectId pipeline, int source, OfferPosition position)
             implements EventInput {}
 
     /** See {@link EventEntry.StrayNoted}. */
     record NoteStray(ObjectId pipeline, Stray stray) implements EventInput {}
 
     /** See {@link EventEntry.OffersSeen}. */
-    record SeeOffers(ObjectId pipeline, int source, StraysView.Sight sight) implements EventInput {}
+    record SeeOffers(ObjectId pipeline, int source, SeenInput sight) implements EventInput {}
 
     /** See {@link EventEntry.Handed}. */
-    record Hand(ObjectId pipeline, int taker, StraysView.Position position) implements EventInput {}
+    record Hand(ObjectId pipeline, int taker, OfferPosition position) implements EventInput {}
 }

@@ -77,10 +77,10 @@ final class EventRecords {
                             id, in.readNumber(), in.readSigned(), in.readNumber(), in.readFlag());
             case 44 -> new EventEntry.Claimed(id, Lists.read(in, in::readNumber));
             case 45 -> new EventEntry.OffersClosed(id, in.readNumber());
-            case 46 -> new EventEntry.OffersPassed(id, in.readInt(), StraysView.Position.read(in));
+            case 46 -> new EventEntry.OffersPassed(id, in.readInt(), OfferPosition.read(in));
             case 47 -> new EventEntry.StrayNoted(id, Stray.read(in));
-            case 60 -> new EventEntry.OffersSeen(id, in.readInt(), StraysView.Sight.read(in));
-            case 61 -> new EventEntry.Handed(id, in.readInt(), StraysView.Position.read(in));
+            case 60 -> new EventEntry.OffersSeen(id, in.readInt(), SeenInput.read(in));
+            case 61 -> new EventEntry.Handed(id, in.readInt(), OfferPosition.read(in));
             default -> throw new MalformedConsumerDataException("unknown entry of events: " + type);
         };
     }

@@ -167,7 +167,7 @@ final class FlowCodec {
         private Note note(long startedMs) {
             return new Note(
                     startedMs + in.readSigned(),
-                    Stored.read(in, Stored.KINDS),
+                    EntryEnums.read(in, Stored.KINDS),
                     in.readInt() - 1,
                     in.readInt(),
                     in.readNumber(),
@@ -177,7 +177,7 @@ final class FlowCodec {
         }
 
         private void run(StageRun run) {
-            run.state = Stored.read(in, Stored.STATES);
+            run.state = EntryEnums.read(in, Stored.STATES);
             run.attempts = in.readInt();
             run.number = in.readInt();
             run.worker = texts.get();

@@ -8,11 +8,32 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the inputs for the tasks of workflows. */
-final class FlowInputs {
+public final class FlowInputs {
+    /**
+     * The parts of a task that only workflows have.
+     *
+     * @param counts the records of each dependency; -1 = absent
+     * @param item see {@link PipelineEntry.Ref}
+     * @param cause null unless the stage has {@code onFailure}
+     * @param cancelling the instance was cancelled, and waits for the outcome of this task
+     */
+    public record Detail(
+            List<Integer> counts, int item, @Nullable Cause cause, boolean cancelling) {}
+
+    /** The stage that was given up, and why. Without a stage, the instance was cancelled. */
+    public record Cause(String stage, String reason, @Nullable Doubt doubt) {
+        public Cause(String stage, String reason) {
+            this(stage, reason, null);
+        }
+    }
+
+    /** A failed or stopped task that may have had its effect. */
+    public record Doubt(String stage, int item, int run) {}
+
     private FlowInputs() {}
 
     /** Adds the event, the dependencies and the item of a task to a list, and describes them. */
-    static Task.Detail collect(StageRun task, List<Blob> inputs) {
+    static Detail collect(StageRun task, List<Blob> inputs) {
         Instance instance = task.instance;
         FlowGraph.Node node = instance.graph.flow.node(task.stage);
         List<Integer> counts = new ArrayList<>();
@@ -30,7 +51,7 @@ final class FlowInputs {
         if (task.item >= 0) {
             inputs.add(records(instance, node.needs().getLast()).get(task.item));
         }
-        return new Task.Detail(
+        return new Detail(
                 counts,
                 task.item,
                 node.named().isEmpty() ? null : cause(task, node),
@@ -55,24 +76,24 @@ final class FlowInputs {
                         .toList();
     }
 
-    private static Task.Cause cause(StageRun task, FlowGraph.Node node) {
+    private static Cause cause(StageRun task, FlowGraph.Node node) {
         Instance instance = task.instance;
         for (int named : node.named()) {
             if (instance.is(named, StageRun.State.FAILED)) {
-                return new Task.Cause(
+                return new Cause(
                         instance.graph.stage(named).name(),
                         instance.reason(named, OptionalInt.empty()),
                         doubt(task, named));
             }
         }
-        return new Task.Cause("", "the instance was cancelled", doubt(task, -1));
+        return new Cause("", "the instance was cancelled", doubt(task, -1));
     }
 
     /**
      * Returns a task before a compensation that may have had its effect, if possible of the failed
      * stage.
      */
-    private static Task.@Nullable Doubt doubt(StageRun handler, int failed) {
+    private static @Nullable Doubt doubt(StageRun handler, int failed) {
         Instance instance = handler.instance;
         return instance.tasks().stream()
                 .filter(task ->
@@ -80,7 +101,7 @@ final class FlowInputs {
                                 && task.isUncertain()
                                 && instance.graph.from(task.stage).get(handler.stage))
                 .min(Comparator.comparing(task -> task.stage != failed))
-                .map(task -> new Task.Doubt(task.spec().name(), task.item, task.number))
+                .map(task -> new Doubt(task.spec().name(), task.item, task.number))
                 .orElse(null);
     }
 

@@ -18,6 +18,9 @@ record FlowSizes(int packed, int running, int listRecord, long fullLists) {
 
     static final int MAIL = 120;
 
+    /** A packed instance without any contents. */
+    static final int EMPTY_PACK = 28;
+
     private static final int RUN = 110;
     private static final int RECORD = 72;
     private static final int PACKED_RUN = 28;
@@ -28,7 +31,7 @@ record FlowSizes(int packed, int running, int listRecord, long fullLists) {
     private static final int REPORTED_RECORD = 600;
 
     static FlowSizes of(PipelineSpec spec) {
-        int packed = INSTANCE + PackedInstance.EMPTY_BYTES;
+        int packed = INSTANCE + EMPTY_PACK;
         int running = 0;
         int listRecord = RECORD;
         long lists = 0;

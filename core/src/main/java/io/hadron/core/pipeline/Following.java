@@ -188,7 +188,7 @@ final class Following {
         releaseAll();
         pipeline.instances.orderCopies();
         // The tickets of the source are worthless here, so nobody waits for their time limits.
-        for (StageRun run : Attempts.taken(pipeline)) {
+        for (StageRun run : pipeline.instances.takenRuns()) {
             run.set(Mark.PULLED, false);
             pipeline.instances.changed(run.instance);
         }

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * began with.
  */
 public final class Graph {
+    /** The stages of a revision that an instance may still run. */
+    public record StagesLeft(Graph graph, BitSet stages) {}
+
     // Part of the stored format.
     private static final int SHOWN_BYTES = 1 << 20;
     private static final int SHOWN_ITEM_BYTES = 4 << 10;

@@ -28,6 +28,9 @@ public record InputEvent(
     /** The hash of an event without a key. */
     public static final long NO_KEY = 0;
 
+    /** Stands for this partition as the source of an event. */
+    public static final int HERE = -1;
+
     public InputEvent(
             long offset, long keyHash, int hops, long dueMs, boolean truncated, int size) {
         this(offset, keyHash, hops, dueMs, truncated, size, 0);

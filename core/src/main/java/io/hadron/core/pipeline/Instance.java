@@ -94,6 +94,15 @@ final class Instance {
         return Objects.requireNonNull(flow);
     }
 
+    /** Returns the run of a stage, or null if it has none. The instance must be unpacked. */
+    @Nullable StageRun stageRun(int stage) {
+        return runs[stage];
+    }
+
+    List<Note> timeline() {
+        return List.of(notes);
+    }
+
     /** Returns the runs of all stages and items. */
     List<StageRun> tasks() {
         List<StageRun> tasks = new ArrayList<>();
@@ -116,6 +125,14 @@ final class Instance {
     /** Tells whether a cancellation keeps the stage from further attempts. */
     boolean cancels(int stage) {
         return flow != null && flow.cancelling && !graph.flow.recovering.get(stage);
+    }
+
+    /** Tells whether the instance has begun, and has something that a cancellation must undo. */
+    boolean canCompensate() {
+        return (!graph.flow.recovering.isEmpty()
+                        || tasks().stream().anyMatch(StageRun::awaitsResult))
+                && !truncated
+                && !tasks().isEmpty();
     }
 
     /** Returns why a stage or item was given up; empty if the timeline has dropped the line. */

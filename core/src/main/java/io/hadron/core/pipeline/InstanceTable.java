@@ -354,4 +354,19 @@ final class InstanceTable {
     void orderCopies() {
         history.stream().sorted(delayed.comparator()).toList().forEach(history::addLast);
     }
+
+    /** Returns the runs whose attempts have begun. */
+    List<StageRun> takenRuns() {
+        List<StageRun> taken = new ArrayList<>();
+        for (Instance instance : resident.values()) {
+            for (StageRun run : instance.runs) {
+                if (run != null && run.state == StageRun.State.TAKEN) {
+                    run.tasks().stream()
+                            .filter(task -> task.state == StageRun.State.TAKEN)
+                            .forEach(taken::add);
+                }
+            }
+        }
+        return taken;
+    }
 }

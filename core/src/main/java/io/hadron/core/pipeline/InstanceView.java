@@ -127,7 +127,7 @@ public final class InstanceView {
      */
     public boolean isAt(String stage, boolean parked) {
         int index = instance.graph.spec().stageIndex(stage);
-        StageRun run = index < 0 ? null : unpacked().runs[index];
+        StageRun run = index < 0 ? null : unpacked().stageRun(index);
         return run != null
                 && (parked
                         ? run.has(StageRun.State.PARKED)
@@ -135,12 +135,12 @@ public final class InstanceView {
     }
 
     public List<Note> notes() {
-        return List.of(unpacked().notes);
+        return unpacked().timeline();
     }
 
     /** Tells whether the instance has begun, and has a stage with {@code onFailure}. */
     public boolean canCompensate() {
-        return Orders.canCompensate(unpacked());
+        return unpacked().canCompensate();
     }
 
     /** Returns the events without a known id, if the instance waits for further ones. */
@@ -149,9 +149,7 @@ public final class InstanceView {
                 instance.flow == null || instance.flow.wants == 0
                         ? null
                         : PackedInstance.mailbox(instance);
-        return mailbox == null || mailbox.marks.length > 0
-                ? List.of()
-                : mailbox.mail.stream().map(mail -> mail.blob).toList();
+        return mailbox == null ? List.of() : mailbox.unidentified();
     }
 
     public boolean isCancelling() {

@@ -79,7 +79,7 @@ final class Intake {
             if (!crowded && pipeline.nextWakeMs() <= wallMs) {
                 record.decide(new Woken(pipeline.id, wallMs, clock.nowMs()));
             }
-            pipeline.waking = pipeline.nextWakeMs() <= wallMs;
+            pipeline.noteWaking(wallMs);
         }
     }
 

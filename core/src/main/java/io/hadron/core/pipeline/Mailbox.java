@@ -66,7 +66,7 @@ final class Mailbox {
 
     /** Tells whether an event that is read in the order of the own partition is taken. */
     boolean takes(InputEvent event) {
-        return event.offset() > lastOffset && takes(event, EventInput.HERE);
+        return event.offset() > lastOffset && takes(event, InputEvent.HERE);
     }
 
     /** Tells whether the event is new to the mailbox, and within its limit. */
@@ -88,5 +88,10 @@ final class Mailbox {
             }
         }
         return events >= Integer.bitCount(rivals);
+    }
+
+    /** Returns the events if none of them has a known id. */
+    List<Blob> unidentified() {
+        return marks.length > 0 ? List.of() : mail.stream().map(each -> each.blob).toList();
     }
 }

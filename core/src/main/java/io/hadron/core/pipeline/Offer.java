@@ -1,12 +1,13 @@
 package io.hadron.core.pipeline;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task at a worker. It counts only while its run still names it. Offers end with the leader's
  * term, and the next leader makes new ones for the running attempts.
  */
-final class Offer {
+final class Offer implements StageRun.Lease {
     final long token;
     final Worker worker;
     final StageRun run;
@@ -47,6 +48,11 @@ final class Offer {
         this.bytes = bytes;
     }
 
+    /** Returns the open offer of a run, or null. */
+    static @Nullable Offer of(StageRun run) {
+        return (Offer) run.lease;
+    }
+
     long endMs() {
         return resumeByMs > 0 ? resumeByMs : deadlineMs;
     }
@@ -56,7 +62,7 @@ final class Offer {
     }
 
     boolean isLive() {
-        return equals(run.offer);
+        return equals(run.lease);
     }
 
     PipelineEntry.Ref ref() {

@@ -20,7 +20,7 @@ final class OfferHistory {
     /** Both sides remember equally many, so a receiver knows each event that it is shown again. */
     static final int MOST = 4_096;
 
-    final SortedMap<Integer, StraysView.Sight> sights = new TreeMap<>();
+    final SortedMap<Integer, SeenInput> sights = new TreeMap<>();
 
     /** The taken events of each source that lie above the passed offers, oldest first. */
     private final SortedMap<Integer, SequencedSet<Long>> kept = new TreeMap<>();
@@ -48,7 +48,7 @@ final class OfferHistory {
         keptOf(entry.source()).removeIf(offset -> offset >= entry.sight().end());
     }
 
-    void passed(int source, StraysView.Position position) {
+    void passed(int source, OfferPosition position) {
         SequencedSet<Long> taken = kept.get(source);
         if (taken != null) {
             taken.addAll(position.taken());
@@ -141,7 +141,7 @@ final class OfferHistory {
                 in,
                 () -> {
                     int source = in.readInt();
-                    sights.put(source, StraysView.Sight.read(in));
+                    sights.put(source, SeenInput.read(in));
                     keptOf(source).addAll(Lists.read(in, in::readNumber));
                 });
         Lists.each(in, () -> reached.put(in.readInt(), in.readNumber()));

@@ -39,7 +39,7 @@ final class Orders {
         }
         Instance instance = PackedInstance.readable(found);
         Order order =
-                input.order() == Order.COMPENSATE && !canCompensate(instance)
+                input.order() == Order.COMPENSATE && !instance.canCompensate()
                         ? Order.CANCEL
                         : input.order();
         OptionalInt stage = OptionalInt.empty();
@@ -88,13 +88,6 @@ final class Orders {
                             ? null
                             : instance.phase.isEnded() ? Refusal.ENDED : Refusal.OPEN;
         };
-    }
-
-    static boolean canCompensate(Instance instance) {
-        return (!instance.graph.flow.recovering.isEmpty()
-                        || instance.tasks().stream().anyMatch(StageRun::awaitsResult))
-                && !instance.truncated
-                && !instance.tasks().isEmpty();
     }
 
     private static @Nullable Unfit misfit(

@@ -19,7 +19,7 @@ final class OutcomeRecords {
             case Safeguarded _ -> out.writeNumber(27);
             case Marked e -> {
                 PipelineRecords.write(out, 28, e.ref(), e.atMs());
-                out.writeNumber(Stored.FACTS.indexOf(e.fact()));
+                out.writeNumber(EntryEnums.FACTS.indexOf(e.fact()));
             }
             case Extended e -> PipelineRecords.write(out, 29, e.ref(), e.seconds());
             case Reopened e -> {
@@ -49,7 +49,7 @@ final class OutcomeRecords {
                     new Marked(
                             PipelineRecords.ref(in, item),
                             in.readNumber(),
-                            Stored.read(in, Stored.FACTS));
+                            EntryEnums.read(in, EntryEnums.FACTS));
             case 29 -> new Extended(PipelineRecords.ref(in, item), in.readInt());
             case 30 -> new Reopened(PipelineRecords.ref(in, item), in.readNumber(), in.readText());
             case 31 -> new IdsForgotten(in.readObject(), in.readFlag());

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PackedInstance {
     private static final @Nullable StageRun[] NO_RUNS = {};
-    static final int EMPTY_BYTES = 28;
 
     // A text is empty, follows in the bytes, or is named by its position in the array.
     private static final int NO_TEXT = 0;
@@ -57,7 +56,7 @@ final class PackedInstance {
         flow.mailbox = null;
         instance.runs = NO_RUNS;
         instance.notes = Instance.NO_NOTES;
-        return EMPTY_BYTES + packer.out.size() + 4 * packer.named.size();
+        return FlowSizes.EMPTY_PACK + packer.out.size() + 4 * packer.named.size();
     }
 
     private void text(String text) {

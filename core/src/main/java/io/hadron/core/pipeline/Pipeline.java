@@ -350,6 +350,11 @@ final class Pipeline {
         return following == null ? instances.nextWakeMs() : Long.MAX_VALUE;
     }
 
+    /** Notes whether delays are over that no entry has ended yet. */
+    void noteWaking(long wallMs) {
+        waking = nextWakeMs() <= wallMs;
+    }
+
     void releaseAll() {
         if (following != null) {
             following.releaseAll();
@@ -364,6 +369,10 @@ final class Pipeline {
 
     void count(Count count, long by) {
         counts[Stored.COUNTS.indexOf(count)] += by;
+    }
+
+    long counted(Count count) {
+        return counts[Stored.COUNTS.indexOf(count)];
     }
 
     /** Returns an instance for a change. */

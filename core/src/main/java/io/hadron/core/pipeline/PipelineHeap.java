@@ -1,7 +1,10 @@
 package io.hadron.core.pipeline;
 
 /** Estimates the heap for the open instances of a pipeline, and for its unplaced outputs. */
-record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
+public record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
+    /** About the least heap that is reserved for a resident instance. */
+    public static final long RESIDENT_BYTES = 320;
+
     private static final int RUN_BYTES = 90;
     static final long RANGE_BYTES = 64;
 
@@ -47,7 +50,7 @@ record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
         if (rows.size() > 0 && pipeline.waits.listens()) {
             return keys.peakBytes();
         }
-        long resident = Math.max(SMALL_KEY_BYTES, PipelineView.RESIDENT_BYTES * rows.size());
+        long resident = Math.max(SMALL_KEY_BYTES, RESIDENT_BYTES * rows.size());
         return Math.min(keys.largestBytes(), resident);
     }
 

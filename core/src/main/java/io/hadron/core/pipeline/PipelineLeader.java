@@ -198,7 +198,7 @@ final class PipelineLeader {
                                         input.places().apply(output.stream(), output.partition()))
                                 .toList()));
         // The workers of these tasks belong to the other cluster, so none is awaited.
-        for (StageRun run : Attempts.taken(pipeline)) {
+        for (StageRun run : pipeline.instances.takenRuns()) {
             if (!run.is(Mark.REOPENED)) {
                 record.decide(
                         new PipelineEntry.Marked(

@@ -5,6 +5,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.rows.RowStore;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public final class PipelineMachine {
     private final PipelineState state;
     private final Crews crews;
     private final PipelinesView view;
+    private final List<StateExport> exports = new ArrayList<>(0);
     private @Nullable PipelineLeader leader;
 
     private PipelineMachine(PipelineState state) {
@@ -69,29 +71,18 @@ public final class PipelineMachine {
 
     /** Returns a snapshot that also holds all rows, so that checks can compare replicas. */
     public static List<byte[]> flatten(ByteBuffer snapshot, RowStore rows) {
-        PipelineState whole = SnapshotReader.decode(snapshot, new Rows(rows), _ -> {});
-        whole.pipelines.values().forEach(pipeline -> pipeline.shelf.fetchAll());
-        return SnapshotWriter.encode(whole, () -> {});
+        return PipelineState.flatten(snapshot, rows);
     }
 
     /** Applies a record that {@link OpenRecord#seal} has written. */
     public void replay(ByteBuffer record, long logOffset) {
         Invariant.check(leader == null, "replay() called after lead()");
-        PipelineRecords.entries(record).forEach(state::apply);
-        int payloadBytes = PipelineRecords.payloads(record).remaining();
-        Invariant.check(
-                state.payloads.openBytes() == payloadBytes,
-                "entries name %d bytes of payloads, the record has %d",
-                state.payloads.openBytes(),
-                payloadBytes);
-        state.seal(logOffset, record.remaining());
+        state.replay(record, logOffset);
     }
 
     /** Counts a record of another machine in the same log. */
     public void passed(int bytes) {
-        if (state.isUsed()) {
-            state.payloads.passed(bytes);
-        }
+        state.passed(bytes);
     }
 
     /**
@@ -142,9 +133,7 @@ public final class PipelineMachine {
     public List<byte[]> snapshot(Runnable onChunk) {
         Invariant.check(
                 leader == null || leader.isSealed(), "a snapshot before the open record is sealed");
-        state.weightSinceSnapshot = 0;
-        state.shelving.run(onChunk);
-        return SnapshotWriter.encode(state, onChunk);
+        return state.snapshot(onChunk);
     }
 
     /** Tells whether resting instances or changed rows call for a snapshot. */
@@ -154,12 +143,7 @@ public final class PipelineMachine {
 
     /** Returns how many resting instances were decoded since the last call. */
     public long takeDecoded() {
-        long count = 0;
-        for (Pipeline pipeline : state.pipelines.values()) {
-            count += pipeline.instances.rows.decoded;
-            pipeline.instances.rows.decoded = 0;
-        }
-        return count;
+        return state.takeDecoded();
     }
 
     /** Returns a measure, in bytes, of the work that a replay since the last snapshot takes. */
@@ -173,7 +157,7 @@ public final class PipelineMachine {
      */
     public long neededFrom() {
         long from = state.payloads.neededFrom();
-        for (StateExport export : state.exports) {
+        for (StateExport export : exports) {
             from = Math.min(from, export.neededFrom);
         }
         return from;
@@ -181,8 +165,8 @@ public final class PipelineMachine {
 
     /** Begins to read a pipeline for a link or a backup. The caller must close the export. */
     public StateExport startExport(ObjectId id) {
-        Pipeline pipeline = state.require(id);
-        return new StateExport(state, pipeline, new PipelineView(pipeline, state.outputs, crews));
+        return new StateExport(
+                state, new PipelineView(state.require(id), state.outputs, crews), exports);
     }
 
     /**

@@ -109,7 +109,7 @@ public final class PipelineRecords {
                         e.atMs(),
                         e.from(),
                         e.to(),
-                        Stored.READINGS.indexOf(e.reading()));
+                        EntryEnums.READINGS.indexOf(e.reading()));
                 Lists.write(out, e.events(), event -> writeEvent(out, event, e.from(), checks));
             }
             case PipelineEntry.OfWorkflow e -> FlowRecords.write(out, e);
@@ -152,7 +152,7 @@ public final class PipelineRecords {
             case Ordered e -> {
                 out.writeNumber(10);
                 Ref ref = new Ref(e.pipeline(), e.offset(), e.stage().orElse(ABSENT));
-                write(out, Stored.ORDERS.indexOf(e.order()), ref, e.atMs());
+                write(out, EntryEnums.ORDERS.indexOf(e.order()), ref, e.atMs());
                 out.writeText(e.who());
             }
             case PauseChanged e -> numbers(out, 11, e.pipeline().value(), e.paused() ? 1 : 0);
@@ -257,7 +257,7 @@ public final class PipelineRecords {
                 atMs,
                 from,
                 in.readNumber(),
-                Stored.read(in, Stored.READINGS),
+                EntryEnums.read(in, EntryEnums.READINGS),
                 Lists.read(in, () -> readEvent(in, from, checks)));
     }
 
@@ -319,7 +319,7 @@ public final class PipelineRecords {
     }
 
     private static Ordered readOrdered(ByteReader in) {
-        PipelineEntry.Order order = Stored.read(in, Stored.ORDERS);
+        PipelineEntry.Order order = EntryEnums.read(in, EntryEnums.ORDERS);
         Ref ref = ref(in, Ref.NO_ITEM);
         OptionalInt stage =
                 ref.stage() == ABSENT ? OptionalInt.empty() : OptionalInt.of(ref.stage());

@@ -19,8 +19,9 @@ import io.hadron.core.pipeline.PipelineEntry.Taken;
 import io.hadron.core.pipeline.PipelineEntry.Unmatched;
 import io.hadron.core.pipeline.PipelineEntry.Upgraded;
 import io.hadron.core.pipeline.PipelineEntry.Woken;
+import io.hadron.core.rows.RowStore;
 import io.hadron.core.rows.Rows;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalLong;
@@ -72,9 +73,6 @@ final class PipelineState {
      * How far deleted pipelines have read, by name, the latest last. See {@link KeyForms#renew}.
      */
     final SequencedMap<String, Long> formerHeads = new LinkedHashMap<>();
-
-    /** The open exports of a leader. They are not stored. */
-    final List<StateExport> exports = new ArrayList<>(0);
 
     private final StartApplier starts = new StartApplier(payloads);
     private final AttemptApplier attempts = new AttemptApplier(payloads, outputs);
@@ -151,6 +149,47 @@ final class PipelineState {
             case Forgotten e -> forgotten(e);
             case PipelineEntry.Restored e -> restored(e);
         }
+    }
+
+    /** Applies a record that {@link OpenRecord#seal} has written. */
+    void replay(ByteBuffer record, long logOffset) {
+        PipelineRecords.entries(record).forEach(this::apply);
+        int payloadBytes = PipelineRecords.payloads(record).remaining();
+        Invariant.check(
+                payloads.openBytes() == payloadBytes,
+                "entries name %d bytes of payloads, the record has %d",
+                payloads.openBytes(),
+                payloadBytes);
+        seal(logOffset, record.remaining());
+    }
+
+    /** Counts a record of another machine in the same log. */
+    void passed(int bytes) {
+        if (isUsed()) {
+            payloads.passed(bytes);
+        }
+    }
+
+    /** Spills resting instances if that is due, and returns the stored state in parts. */
+    List<byte[]> snapshot(Runnable onChunk) {
+        weightSinceSnapshot = 0;
+        shelving.run(onChunk);
+        return SnapshotWriter.encode(this, onChunk);
+    }
+
+    static List<byte[]> flatten(ByteBuffer snapshot, RowStore rows) {
+        PipelineState whole = SnapshotReader.decode(snapshot, new Rows(rows), _ -> {});
+        whole.pipelines.values().forEach(pipeline -> pipeline.shelf.fetchAll());
+        return SnapshotWriter.encode(whole, () -> {});
+    }
+
+    long takeDecoded() {
+        long count = 0;
+        for (Pipeline pipeline : pipelines.values()) {
+            count += pipeline.instances.rows.decoded;
+            pipeline.instances.rows.decoded = 0;
+        }
+        return count;
     }
 
     /** Closes the record that holds the entries since the last call. */

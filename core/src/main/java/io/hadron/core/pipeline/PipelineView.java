@@ -1,8 +1,8 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.rows.RowKey;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A pipeline on one partition, for reading. */
 public final class PipelineView {
-    /** About the least heap that is reserved for a resident instance. */
-    public static final long RESIDENT_BYTES = 320;
 
     private static final int SCANNED = 1_000;
 
     final Pipeline pipeline;
     private final OutputLanes outputs;
-    private final Crews crews;
+    private final WorkerTable crews;
 
     /**
      * The figures of one stage.
@@ -70,10 +70,15 @@ public final class PipelineView {
             long deadLettered,
             long lost) {}
 
-    /** The stages of a revision that an instance may still run. */
-    public record Left(Graph graph, BitSet stages) {}
+    /**
+     * The figures of the state that a copy would get now.
+     *
+     * @param taken tasks that may be at a worker
+     * @param streams those that the state may write to
+     */
+    public record CopySummary(long ready, long taken, int unplaced, Set<QualifiedName> streams) {}
 
-    PipelineView(Pipeline pipeline, OutputLanes outputs, Crews crews) {
+    PipelineView(Pipeline pipeline, OutputLanes outputs, WorkerTable crews) {
         this.pipeline = pipeline;
         this.outputs = outputs;
         this.crews = crews;
@@ -121,17 +126,21 @@ public final class PipelineView {
                 waits().nextEndMs() != Flow.NEVER
                         || pipeline.instances.nextWakeMs() != Long.MAX_VALUE
                         || pipeline.instances.running > 0;
-        return !timed
-                ? 0
-                : crews.all().stream()
-                        .filter(crew -> crew.pipeline.equals(pipeline) && crew.queue() != null)
-                        .flatMap(crew -> crew.workers.stream())
-                        .filter(worker -> worker.window > 0)
-                        .count();
+        return !timed ? 0 : crews.askingWorkers(pipeline);
     }
 
-    public StateExport.Summary copySummary() {
-        return StateExport.summary(pipeline, outputs);
+    public CopySummary copySummary() {
+        List<CopyRow> rows = CopyRow.unplaced(pipeline, outputs);
+        long active = 0;
+        long taken = 0;
+        for (StageQueue queue : pipeline.stages.values()) {
+            active += queue.active;
+            taken += queue.inFlight();
+        }
+        Set<QualifiedName> streams = new TreeSet<>();
+        pipeline.graphs.values().forEach(graph -> streams.addAll(graph.streams()));
+        rows.forEach(output -> streams.add(output.output(pipeline).stream()));
+        return new CopySummary(active - taken, taken, rows.size(), streams);
     }
 
     /** Returns the heap for the copied items that are not merged. */
@@ -171,12 +180,12 @@ public final class PipelineView {
     /** Returns the key of a stage, or null if the instance is unknown. */
     public @Nullable StageKey key(long offset, String stage) {
         Instance instance = pipeline.instances.get(offset);
-        return instance == null ? null : new TaskKeys(pipeline, crews).of(instance, stage);
+        return instance == null ? null : crews.key(pipeline, instance, stage);
     }
 
     /** Returns a stage whose workers are all too old for the key of its next task, or null. */
     public @Nullable String unservedStage() {
-        return new TaskKeys(pipeline, crews).unservedStage();
+        return crews.unservedStage(pipeline);
     }
 
     /** Returns how many more events may start instances now. */
@@ -229,19 +238,19 @@ public final class PipelineView {
                 table.open(),
                 table.running,
                 table.parked.size() + (int) table.rows.parked.count(),
-                count(Pipeline.Count.STARTED),
-                count(Pipeline.Count.DONE),
-                count(Pipeline.Count.CANCELLED),
-                count(Pipeline.Count.DEAD_LETTERED),
-                count(Pipeline.Count.LOST));
+                pipeline.counted(Pipeline.Count.STARTED),
+                pipeline.counted(Pipeline.Count.DONE),
+                pipeline.counted(Pipeline.Count.CANCELLED),
+                pipeline.counted(Pipeline.Count.DEAD_LETTERED),
+                pipeline.counted(Pipeline.Count.LOST));
     }
 
     public FlowCounts flowCounts() {
         return new FlowCounts(
                 pipeline.instances.waiting + pipeline.instances.rows.counts.in(Phase.WAITING),
-                count(Pipeline.Count.COMPENSATED),
-                count(Pipeline.Count.DUPLICATES),
-                count(Pipeline.Count.UNCLAIMED));
+                pipeline.counted(Pipeline.Count.COMPENSATED),
+                pipeline.counted(Pipeline.Count.DUPLICATES),
+                pipeline.counted(Pipeline.Count.UNCLAIMED));
     }
 
     /** Tells whether a revision that is in use finds instances by key. */
@@ -281,10 +290,6 @@ public final class PipelineView {
         return pipeline.resting.listBytes > 0;
     }
 
-    private long count(Pipeline.Count count) {
-        return pipeline.counts[Stored.COUNTS.indexOf(count)];
-    }
-
     /** Returns the number of committed outputs that are not in their streams yet. */
     public long unplaced() {
         return unplacedOutputs().count();
@@ -315,12 +320,7 @@ public final class PipelineView {
     }
 
     private Stage stage(String name, StageQueue queue) {
-        List<Worker> workers = crews.workers(pipeline.id, name);
-        Stream<StageRun> held =
-                workers.stream()
-                        .flatMap(worker -> worker.held.values().stream())
-                        .filter(Offer::isLive)
-                        .map(offer -> offer.run);
+        Stream<StageRun> held = crews.offeredRuns(pipeline.id, name);
         // The runs of the oldest events, and those with the longest back-off, became ready first.
         Stream<StageRun> queued =
                 Stream.concat(
@@ -337,7 +337,7 @@ public final class PipelineView {
                 queue.done,
                 queue.failed,
                 oldestMs,
-                workers.stream().map(worker -> worker.name).sorted().toList(),
+                crews.names(pipeline.id, name),
                 queue.active == 0 && isWait(name),
                 queue.awaiting,
                 queue.skipped);
@@ -406,12 +406,13 @@ public final class PipelineView {
     }
 
     /** Counts the open instances by the stages that they have left. It reads no row. */
-    public Map<Left, Long> stagesLeft() {
-        Map<Left, Long> counts = new LinkedHashMap<>(pipeline.instances.rows.counts.left);
+    public Map<Graph.StagesLeft, Long> stagesLeft() {
+        Map<Graph.StagesLeft, Long> counts =
+                new LinkedHashMap<>(pipeline.instances.rows.counts.left);
         for (Instance instance : pipeline.instances.resident.values()) {
             if (!instance.phase.isEnded()) {
                 counts.merge(
-                        new Left(instance.graph, PackedInstance.stagesLeft(instance)),
+                        new Graph.StagesLeft(instance.graph, PackedInstance.stagesLeft(instance)),
                         1L,
                         Long::sum);
             }

@@ -17,12 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelinesView {
     private final PipelineState state;
-    private final Crews crews;
+    private final WorkerTable crews;
 
     /** A task that is live, with its stage as its revision declares it. */
-    public record Held(Ref ref, StageSpec spec, long keyHash, boolean workflow) {}
+    public record Held(Ref ref, StageSpec spec, long keyHash, boolean workflow) {
+        public Held(Ref ref, StageRun run) {
+            this(ref, run.spec(), run.instance.keyHash, run.instance.flow != null);
+        }
+    }
 
-    PipelinesView(PipelineState state, Crews crews) {
+    PipelinesView(PipelineState state, WorkerTable crews) {
         this.state = state;
         this.crews = crews;
     }
@@ -51,18 +55,6 @@ public final class PipelinesView {
         return pipeline == null ? null : new PipelineView(pipeline, state.outputs, crews);
     }
 
-    /** Returns a task of a worker, or null if the task is stale. */
-    public @Nullable Held held(Worker worker, long token) {
-        Offer offer = crews.live(worker, token);
-        return offer == null
-                ? null
-                : new Held(
-                        offer.ref(),
-                        offer.run.spec(),
-                        offer.run.instance.keyHash,
-                        offer.run.instance.flow != null);
-    }
-
     /** Returns the limit that the outputs of a task of a workflow would exceed, or null. */
     public @Nullable String excess(Held held, List<PipelineEntry.Piece> pieces) {
         Ref ref = held.ref();
@@ -79,25 +71,12 @@ public final class PipelinesView {
         StageRun run = pipeline.readTask(offset, stage, item);
         return run == null || run.state != StageRun.State.PARKED || run.spec().await() != null
                 ? null
-                : new Held(
-                        pipeline.ref(run),
-                        run.spec(),
-                        run.instance.keyHash,
-                        run.instance.flow != null);
-    }
-
-    /** Tells whether a task is live, and its instance waits for it to go on with a cancellation. */
-    public boolean isCancelling(Worker worker, long token) {
-        Offer offer = crews.live(worker, token);
-        return offer != null && offer.run.instance.cancels(offer.run.stage);
+                : new Held(pipeline.ref(run), run);
     }
 
     /** Returns the number of tasks whose end the workers have not reported. */
     public int heldTasks() {
-        return crews.all().stream()
-                .flatMap(crew -> crew.workers.stream())
-                .mapToInt(worker -> worker.held.size())
-                .sum();
+        return crews.heldTasks();
     }
 
     public boolean hasOutputs() {

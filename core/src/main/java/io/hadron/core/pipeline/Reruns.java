@@ -33,7 +33,7 @@ record Reruns(Instance instance, Graph graph) {
         needed.set(stage);
         String first = null;
         for (int each : graph.flow.order.reversed()) {
-            StageRun run = instance.runs[each];
+            StageRun run = instance.stageRun(each);
             if (needed.get(each) && each != stage && run != null && run.state.isBroken()) {
                 first = run.spec().name();
             }
@@ -51,7 +51,8 @@ record Reruns(Instance instance, Graph graph) {
             return null;
         }
         BitSet anew = graph.from(stage);
-        for (StageRun run : instance.runs) {
+        for (int each = 0; each < graph.size(); each++) {
+            StageRun run = instance.stageRun(each);
             if (run != null
                     && anew.get(run.stage)
                     && recovering.get(run.stage)
@@ -69,7 +70,7 @@ record Reruns(Instance instance, Graph graph) {
     }
 
     private boolean isWork(FlowGraph.Source source) {
-        StageRun run = instance.runs[source.stage()];
+        StageRun run = instance.stageRun(source.stage());
         return run != null
                 && run.gives(source.output())
                 && run.spec().await() == null

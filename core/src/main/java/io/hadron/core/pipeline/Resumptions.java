@@ -20,11 +20,11 @@ record Resumptions(
         if (pipeline.following != null) {
             return;
         }
-        Worker nobody = new Worker(new Crew(pipeline, ""), "", 0);
+        Worker nobody = new Worker(state, new Crew(pipeline, ""), "", 0);
         long now = clock.nowMs();
-        for (StageRun run : Attempts.taken(pipeline)) {
+        for (StageRun run : pipeline.instances.takenRuns()) {
             Offer offer = new Offer(crews.nextToken(), nobody, run, now, 0);
-            run.offer = offer;
+            run.setLease(offer);
             offer.deadlineMs =
                     Math.max(
                             run.dueMs + run.spec().timeout().toMillis() + 1_000L * run.extraSeconds,
@@ -72,7 +72,7 @@ record Resumptions(
             return PipelineStep.of(new PipelineOutcome.Applied(run.state != State.DONE));
         }
         if (run.state == State.TAKEN) {
-            return move(input, Objects.requireNonNull(run.offer));
+            return move(input, Objects.requireNonNull(Offer.of(run)));
         }
         return run.state == State.PARKED
                         && run.awaitsResult()
@@ -127,7 +127,7 @@ record Resumptions(
 
     private Offer offer(Worker worker, StageRun run) {
         Offer offer = new Offer(crews.nextToken(), worker, run, clock.nowMs(), 0);
-        run.offer = offer;
+        run.setLease(offer);
         worker.held.put(offer.token, offer);
         return offer;
     }

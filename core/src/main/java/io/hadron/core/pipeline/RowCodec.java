@@ -50,7 +50,7 @@ final class RowCodec {
             throw new IllegalArgumentException("its revision is unknown");
         }
         Instance instance = new Instance(offset, graph, in.readSigned(), reader.blobs().get());
-        instance.phase = Stored.read(in, Stored.PHASES);
+        instance.phase = EntryEnums.read(in, Stored.PHASES);
         instance.run = in.readInt();
         instance.hops = (short) in.readInt();
         instance.startedMs = in.readNumber();

@@ -15,7 +15,7 @@ final class RowCounts {
     final KeyLoads keys = new KeyLoads();
 
     /** The number of instances by their revision and the stages that may still run. */
-    final Map<PipelineView.Left, Long> left = new LinkedHashMap<>();
+    final Map<Graph.StagesLeft, Long> left = new LinkedHashMap<>();
 
     long bytes;
 
@@ -29,7 +29,7 @@ final class RowCounts {
         bytes += (long) sign * rowBytes;
         phases[Stored.PHASES.indexOf(instance.phase)] += sign;
         left.merge(
-                new PipelineView.Left(instance.graph, PackedInstance.stagesLeft(instance)),
+                new Graph.StagesLeft(instance.graph, PackedInstance.stagesLeft(instance)),
                 (long) sign,
                 (a, b) -> a + b == 0 ? null : a + b);
         if (instance.keyHash != InputEvent.NO_KEY) {
@@ -66,7 +66,7 @@ final class RowCounts {
                     BitSet stages = BitSet.valueOf(CopyItem.readBytes(in));
                     int count = in.readInt();
                     graph.users += count;
-                    left.put(new PipelineView.Left(graph, stages), (long) count);
+                    left.put(new Graph.StagesLeft(graph, stages), (long) count);
                 });
     }
 }

@@ -104,7 +104,7 @@ record Setbacks(Pipeline pipeline, OutputLanes outputs) {
                         -1,
                         instance.hops + 1,
                         letter,
-                        EventIdentity.ofRecord(pipeline, run, "dead letter " + redrivenMs)));
+                        run.recordId(pipeline, "dead letter " + redrivenMs)));
         pipeline.instances.note(
                 instance, run.note(Note.Kind.DEAD_LETTERED, atMs, stream.toString()));
         pipeline.end(instance, Phase.DEAD_LETTERED, Pipeline.Count.DEAD_LETTERED, atMs);

@@ -20,7 +20,7 @@ final class SnapshotReader {
     private final ByteReader in;
     private final LongConsumer onGrowth;
     private final PipelineState state;
-    private final Crews noWorkers;
+
     private final Map<Long, PayloadTable.Span> spans = new TreeMap<>();
     private final List<String> texts = new ArrayList<>();
 
@@ -29,7 +29,7 @@ final class SnapshotReader {
 
     private SnapshotReader(ByteBuffer bytes, Rows rows, LongConsumer onGrowth) {
         this.state = new PipelineState(rows);
-        this.noWorkers = new Crews(state);
+
         this.onGrowth = onGrowth;
         this.in = new ByteReader(bytes);
     }
@@ -192,7 +192,7 @@ final class SnapshotReader {
                                 state.identified ? in.readSigned() : in.readNumber()),
                         in.readSigned(),
                         state.payloads.hold(blob()));
-        instance.phase = Stored.read(in, Stored.PHASES);
+        instance.phase = EntryEnums.read(in, Stored.PHASES);
         instance.run = in.readInt();
         instance.hops = (short) in.readInt();
         instance.startedMs = in.readNumber();
@@ -223,8 +223,9 @@ final class SnapshotReader {
         if (pipeline.instances.size() % INSTANCES_PER_REPORT == 0) {
             onGrowth.accept(
                     state.pipelines.values().stream()
-                            .map(each -> new PipelineView(each, state.outputs, noWorkers))
-                            .mapToLong(view -> view.heldBytes() + view.historyBytes())
+                            .mapToLong(each ->
+                                    new PipelineHeap(each, state.outputs).heldBytes()
+                                            + each.instances.historyHeapBytes)
                             .sum());
         }
     }
@@ -243,7 +244,7 @@ final class SnapshotReader {
                     _ ->
                             new Note(
                                     instance.startedMs + in.readSigned(),
-                                    Stored.read(in, Stored.KINDS),
+                                    EntryEnums.read(in, Stored.KINDS),
                                     in.readInt() - 1,
                                     in.readInt(),
                                     in.readNumber(),
@@ -255,7 +256,7 @@ final class SnapshotReader {
 
     private StageRun run(Instance instance, int stage) {
         StageRun run = new StageRun(instance, stage, instance.startedMs + in.readSigned());
-        run.state = Stored.read(in, Stored.STATES);
+        run.state = EntryEnums.read(in, Stored.STATES);
         run.attempts = in.readInt();
         run.number = in.readInt();
         run.dueMs = in.readNumber();

@@ -67,7 +67,7 @@ final class StageQueue {
     }
 
     void unqueue(StageRun run) {
-        if (run.state == StageRun.State.READY && run.offer == null && !due.remove(run)) {
+        if (run.state == StageRun.State.READY && run.lease == null && !due.remove(run)) {
             later.remove(run);
         }
     }
@@ -75,7 +75,7 @@ final class StageQueue {
     /** Undoes {@link #add}, and ends the run's offer. */
     void remove(StageRun run) {
         unqueue(run);
-        run.offer = null;
+        run.lease = null;
         active -= run.isActive() ? 1 : 0;
         plainRuns -= plainRuns(run);
         awaiting -= run.state == StageRun.State.WAITING ? 1 : 0;

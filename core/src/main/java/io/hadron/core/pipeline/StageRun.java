@@ -1,8 +1,10 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.model.StageSpec;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +70,12 @@ sealed class StageRun permits EachRun {
     Result @Nullable [] results;
 
     /** The leader's open offer. Like the flag, it is not part of the stored state. */
-    @Nullable Offer offer;
+    @Nullable Lease lease;
 
     boolean offeredBefore;
+
+    /** Stands for the offer of a run to a worker. Each entry about the run ends it. */
+    interface Lease {}
 
     /**
      * One record of an output: its place in the stream, and its bytes if a later stage needs them.
@@ -95,6 +100,15 @@ sealed class StageRun permits EachRun {
         this.stage = stage;
         this.sinceMs = sinceMs;
         this.number = instance.run;
+    }
+
+    /** Notes the leader's offer, or its end. */
+    void setLease(@Nullable Lease lease) {
+        this.lease = lease;
+    }
+
+    void noteOffered() {
+        offeredBefore = true;
     }
 
     StageSpec spec() {
@@ -140,6 +154,13 @@ sealed class StageRun permits EachRun {
     /** Returns the marks that outlast a retry. */
     char lastingMarks() {
         return (char) ((isUncertain() ? Mark.TRIED.bit : 0) | (marks & Mark.WITHHELD.bit));
+    }
+
+    /** Tells whether the run is still part of a running instance. */
+    boolean isCurrent() {
+        return instance.phase == Phase.RUNNING
+                && stage < instance.runs.length
+                && equals(instance.task(stage, item));
     }
 
     boolean isActive() {
@@ -193,5 +214,34 @@ sealed class StageRun permits EachRun {
                 result.kept = replacement.apply(result.kept);
             }
         }
+    }
+
+    /** Returns the id of a record that this task makes, or null. Part of the stored format. */
+    @Nullable UUID recordId(Pipeline pipeline, String record) {
+        EventIdentity event = instance.identity;
+        if (event == null) {
+            long salt = pipeline.keyForms.salt();
+            if (salt == 0) {
+                return null;
+            }
+            event = new EventIdentity(salt, null);
+        }
+        String cause =
+                event.work() != null
+                        ? event.work().toString()
+                        : event.origin() + "/" + instance.offset;
+        String name =
+                pipeline.name
+                        + "@"
+                        + cause
+                        + "#"
+                        + number
+                        + "/"
+                        + spec().name()
+                        + "/"
+                        + item
+                        + "/"
+                        + record;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record StageViews(Instance instance, Outlook outlook) {
     Stage stage(int index) {
         StageSpec spec = instance.graph.stage(index);
-        StageRun run = instance.runs[index];
+        StageRun run = instance.stageRun(index);
         StageState state =
                 switch (outlook.of(index)) {
                     case PENDING -> StageState.PENDING;
@@ -68,7 +68,7 @@ record StageViews(Instance instance, Outlook outlook) {
 
     /** Among items, a parked one comes first, and then one of unknown outcome. */
     static InstanceView.Work work(Instance instance, int stage) {
-        StageRun run = instance.runs[stage];
+        StageRun run = instance.stageRun(stage);
         return Stream.ofNullable(run)
                 .flatMap(begun -> begun.tasks().stream())
                 .min(
@@ -79,7 +79,7 @@ record StageViews(Instance instance, Outlook outlook) {
     }
 
     static List<InstanceView.Value> values(Instance instance, int stage, int output) {
-        StageRun run = instance.runs[stage];
+        StageRun run = instance.stageRun(stage);
         if (run == null || !run.gives(output)) {
             return List.of();
         }

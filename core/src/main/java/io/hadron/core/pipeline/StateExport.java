@@ -1,7 +1,6 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
-import io.hadron.core.model.QualifiedName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +25,7 @@ public final class StateExport {
     private final PipelineState state;
     private final Pipeline pipeline;
     private final PipelineView view;
+    private final List<StateExport> open;
     private final UnsentInstances unsent;
     private final PageQueue pages = new PageQueue();
     private final Set<Long> sentGraphs = new TreeSet<>();
@@ -39,21 +39,14 @@ public final class StateExport {
     /** The queued payloads lie in the log from here on, even if their instances are gone. */
     long neededFrom = Long.MAX_VALUE;
 
-    /**
-     * The figures of a round.
-     *
-     * @param taken tasks that may be at a worker
-     * @param streams those that the state may write to
-     */
-    public record Summary(long ready, long taken, int unplaced, Set<QualifiedName> streams) {}
-
-    StateExport(PipelineState state, Pipeline pipeline, PipelineView view) {
+    /** Begins an export, which is in the list {@code open} until it is closed. */
+    StateExport(PipelineState state, PipelineView view, List<StateExport> open) {
         this.state = state;
-        this.pipeline = pipeline;
+        this.pipeline = view.pipeline;
+        this.open = open;
         this.view = view;
         this.unsent = new UnsentInstances(pipeline.instances);
-        pipeline.instances.watchers.add(unsent);
-        state.exports.add(this);
+        open.add(this);
         pages.add(CopyItem.Kind.BEGIN, 0, CopyItem.NO_BYTES);
     }
 
@@ -132,7 +125,7 @@ public final class StateExport {
         while (unsent.count() > 0) {
             boolean _ = queueInstance();
         }
-        List<CopyRow> outputs = outputs(pipeline, state.outputs);
+        List<CopyRow> outputs = CopyRow.unplaced(pipeline, state.outputs);
         List<ByteBuffer> head = new ArrayList<>();
         head.add(CopyItem.encode(out -> CopyHead.write(out, pipeline, view.keyIds())));
         outputs.forEach(output -> head.add(output.bytes()));
@@ -175,37 +168,9 @@ public final class StateExport {
                         .flip());
     }
 
-    private static List<CopyRow> outputs(Pipeline pipeline, OutputLanes lanes) {
-        if (pipeline.following != null) {
-            return pipeline.following.unplaced;
-        }
-        List<CopyRow> rows = new ArrayList<>();
-        for (OutputLane lane : lanes.busy.values()) {
-            lane.batches.stream()
-                    .flatMap(batch -> batch.outputs.stream())
-                    .filter(output -> output.ref().pipeline().equals(pipeline.id))
-                    .forEach(output -> rows.add(CopyRow.of(lane, output)));
-        }
-        return rows;
-    }
-
-    static Summary summary(Pipeline pipeline, OutputLanes lanes) {
-        List<CopyRow> outputs = outputs(pipeline, lanes);
-        long active = 0;
-        long taken = 0;
-        for (StageQueue queue : pipeline.stages.values()) {
-            active += queue.active;
-            taken += queue.inFlight();
-        }
-        Set<QualifiedName> streams = new TreeSet<>();
-        pipeline.graphs.values().forEach(graph -> streams.addAll(graph.streams()));
-        outputs.forEach(output -> streams.add(output.output(pipeline).stream()));
-        return new Summary(active - taken, taken, outputs.size(), streams);
-    }
-
     public void close() {
-        pipeline.instances.watchers.remove(unsent);
+        unsent.close();
         sentIds.close();
-        state.exports.remove(this);
+        open.remove(this);
     }
 }

@@ -4,7 +4,6 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -197,20 +196,9 @@ public final class StateImport {
 
     private void checkHead(ByteReader in, CopyPage page) {
         if (!in.atEnd()) {
-            PayloadTable none = new PayloadTable();
-            Pipeline scratch =
-                    new Pipeline(
-                            pipeline.id,
-                            pipeline.name,
-                            0,
-                            none,
-                            new OutputLanes(none),
-                            Rows.none());
-            boolean _ = CopyHead.read(in, scratch);
+            long head = CopyHead.inputHead(in, pipeline);
             TriggerIds.Kept _ = TriggerIds.Kept.read(in);
-            require(
-                    in.atEnd() && scratch.input.head <= page.inputEnd(),
-                    "the head does not fit its round");
+            require(in.atEnd() && head <= page.inputEnd(), "the head does not fit its round");
         }
     }
 

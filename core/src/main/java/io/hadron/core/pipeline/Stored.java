@@ -1,35 +1,12 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.machine.ByteReader;
-import io.hadron.core.machine.MalformedConsumerDataException;
 import java.util.List;
 
 /**
- * The constants that records and snapshots name by their position in these lists. New ones go to
- * the end.
+ * The constants that snapshots and rows name by their position in these lists. New ones go to the
+ * end.
  */
 final class Stored {
-    static final List<PipelineEntry.Reading> READINGS =
-            List.of(
-                    PipelineEntry.Reading.READ,
-                    PipelineEntry.Reading.UNDECIDED,
-                    PipelineEntry.Reading.LOST);
-    static final List<PipelineEntry.Order> ORDERS =
-            List.of(
-                    PipelineEntry.Order.RETRY,
-                    PipelineEntry.Order.CANCEL,
-                    PipelineEntry.Order.RERUN,
-                    PipelineEntry.Order.RETRY_LATEST,
-                    PipelineEntry.Order.RERUN_LATEST,
-                    PipelineEntry.Order.COMPENSATE,
-                    PipelineEntry.Order.REDRIVE);
-    static final List<PipelineEntry.Fact> FACTS =
-            List.of(
-                    PipelineEntry.Fact.LENT,
-                    PipelineEntry.Fact.RETURNED,
-                    PipelineEntry.Fact.PULLED,
-                    PipelineEntry.Fact.REJECTED,
-                    PipelineEntry.Fact.INTERRUPTED);
     static final List<Phase> PHASES =
             List.of(
                     Phase.BEHIND_KEY,
@@ -83,13 +60,4 @@ final class Stored {
     static final int PLAIN_COUNTS = 5;
 
     private Stored() {}
-
-    static <T> T read(ByteReader in, List<T> constants) {
-        int index = in.readInt();
-        if (index >= constants.size()) {
-            throw new MalformedConsumerDataException(
-                    "unknown constant " + index + " in the data of pipelines");
-        }
-        return constants.get(index);
-    }
 }

@@ -46,7 +46,7 @@ public record Stray(Kind kind, long count, String key, String type, String produ
 
     static Stray read(ByteReader in) {
         return new Stray(
-                Stored.read(in, KINDS),
+                EntryEnums.read(in, KINDS),
                 in.readNumber(),
                 in.readText(),
                 in.readText(),

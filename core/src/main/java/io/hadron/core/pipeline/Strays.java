@@ -21,7 +21,7 @@ final class Strays {
 
     final EventOffers offers;
     final OfferHistory history = new OfferHistory();
-    final SortedMap<Integer, StraysView.Position> sources = new TreeMap<>();
+    final SortedMap<Integer, OfferPosition> sources = new TreeMap<>();
     final SortedMap<Stray.Kind, Stray> noted = new TreeMap<>();
 
     /** The types of earlier revisions. Instances of other partitions may still wait for them. */
@@ -159,7 +159,7 @@ final class Strays {
         if (source == HISTORY) {
             history.read(in);
         } else {
-            sources.put(source, StraysView.Position.read(in));
+            sources.put(source, OfferPosition.read(in));
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.machine.ByteReader;
-import io.hadron.core.machine.ByteWriter;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -10,44 +8,6 @@ import java.util.function.LongUnaryOperator;
 
 /** The events of a pipeline that have missed their instance on one partition, for reading. */
 public final class StraysView {
-    /**
-     * How far this partition has come with the offers of a source.
-     *
-     * @param passed the offers below this offset are decided for good
-     * @param taken the offsets of events that instances have, which the source may not know yet
-     */
-    public record Position(long passed, List<Long> taken) {
-        public static final Position START = new Position(0, List.of());
-
-        public Position {
-            taken = List.copyOf(taken);
-        }
-
-        void write(ByteWriter out) {
-            out.writeNumber(passed);
-            Lists.write(out, taken, out::writeNumber);
-        }
-
-        static Position read(ByteReader in) {
-            return new Position(in.readNumber(), Lists.read(in, in::readNumber));
-        }
-    }
-
-    /**
-     * The part of a source's input that this partition has seen.
-     *
-     * @param origin of the offset before the end; 0 = a term below feature level 14
-     */
-    public record Sight(long end, long origin) {
-        void write(ByteWriter out) {
-            out.writeNumber(end);
-            out.writeSigned(origin);
-        }
-
-        static Sight read(ByteReader in) {
-            return new Sight(in.readNumber(), in.readSigned());
-        }
-    }
 
     private final Pipeline pipeline;
     private final EventOffers offers;
@@ -122,13 +82,14 @@ public final class StraysView {
         return pipeline.strays.forwarded;
     }
 
-    public SortedMap<Integer, Position> sources() {
+    public SortedMap<Integer, OfferPosition> sources() {
         return Collections.unmodifiableSortedMap(pipeline.strays.sources);
     }
 
-    public Sight sight(int source) {
+    public SeenInput sight(int source) {
         return pipeline.strays.history.sights.getOrDefault(
-                source, new Sight(sources().getOrDefault(source, Position.START).passed(), 0));
+                source,
+                new SeenInput(sources().getOrDefault(source, OfferPosition.START).passed(), 0));
     }
 
     /** Tells whether an instance has taken an event of a source above the passed offers. */

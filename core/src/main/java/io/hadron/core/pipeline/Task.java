@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     is committed
  * @param inputs the event, followed by the stage's dependencies and its item
  * @param detail null = one record for each dependency, no item and no cause
- * @param doubtKey the key of the stage that {@link Cause#doubt} names
+ * @param doubtKey the key of the stage that {@link FlowInputs.Cause#doubt} names
  */
 public record Task(
         Worker worker,
@@ -28,29 +28,9 @@ public record Task(
         Graph graph,
         int stage,
         List<Blob> inputs,
-        @Nullable Detail detail,
+        FlowInputs.@Nullable Detail detail,
         StageKey key,
         @Nullable StageKey doubtKey) {
-    /**
-     * The parts of a task that only workflows have.
-     *
-     * @param counts the records of each dependency; -1 = absent
-     * @param item see {@link PipelineEntry.Ref}
-     * @param cause null unless the stage has {@code onFailure}
-     * @param cancelling the instance was cancelled, and waits for the outcome of this task
-     */
-    public record Detail(
-            List<Integer> counts, int item, @Nullable Cause cause, boolean cancelling) {}
-
-    /** The stage that was given up, and why. Without a stage, the instance was cancelled. */
-    public record Cause(String stage, String reason, @Nullable Doubt doubt) {
-        public Cause(String stage, String reason) {
-            this(stage, reason, null);
-        }
-    }
-
-    /** A failed or stopped task that may have had its effect. */
-    public record Doubt(String stage, int item, int run) {}
 
     public StageSpec spec() {
         return graph.stage(stage);

@@ -36,9 +36,9 @@ record TaskKeys(Pipeline pipeline, Crews crews) {
     }
 
     /** Returns the key of the stage that makes a task's cause uncertain, or null. */
-    @Nullable StageKey ofDoubt(Instance instance, Task.@Nullable Detail detail) {
-        Task.Cause cause = detail == null ? null : detail.cause();
-        Task.Doubt doubt = cause == null ? null : cause.doubt();
+    @Nullable StageKey ofDoubt(Instance instance, FlowInputs.@Nullable Detail detail) {
+        FlowInputs.Cause cause = detail == null ? null : detail.cause();
+        FlowInputs.Doubt doubt = cause == null ? null : cause.doubt();
         return doubt == null ? null : of(instance, doubt.stage());
     }
 

@@ -75,7 +75,7 @@ final class TaskOffers {
             if (run == null) {
                 unserved++;
             } else {
-                queue.due.remove(run);
+                queue.unqueue(run);
                 tasks.add(offerTo(worker, run, clock.nowMs()));
                 unserved = 0;
                 count++;
@@ -102,14 +102,14 @@ final class TaskOffers {
     private Task offerTo(Worker worker, StageRun run, long now) {
         Instance instance = run.instance;
         List<Blob> inputs = instance.flow == null ? instance.inputs(run.stage) : new ArrayList<>();
-        Task.Detail detail = instance.flow == null ? null : FlowInputs.collect(run, inputs);
+        FlowInputs.Detail detail = instance.flow == null ? null : FlowInputs.collect(run, inputs);
         long bytes = 0;
         for (Blob input : inputs) {
             bytes += input.size();
         }
         Offer offer =
                 new Offer(crews.nextToken(), worker, run, now, PipelineLimits.heldBytes(bytes));
-        run.offer = offer;
+        run.setLease(offer);
         worker.hold(offer);
         worker.crew.untaken.add(offer);
         boolean confirm = run.attempts > 0 || run.offeredBefore || run.mayBeAtWorker();
@@ -124,7 +124,7 @@ final class TaskOffers {
             record.decide(new PipelineEntry.Marked(offer.ref(), now, PipelineEntry.Fact.LENT));
             offer.lent = true;
         }
-        run.offeredBefore = true;
+        run.noteOffered();
         return new Task(
                 worker,
                 offer.token,
@@ -171,7 +171,7 @@ final class TaskOffers {
                 crew.untaken.remove(offer);
                 passed.add(offer.worker);
                 tasks.add(offerTo(next, offer.run, now));
-                Objects.requireNonNull(offer.run.offer).passed = passed;
+                Objects.requireNonNull(Offer.of(offer.run)).passed = passed;
             }
         }
     }

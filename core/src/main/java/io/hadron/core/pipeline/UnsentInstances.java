@@ -37,6 +37,11 @@ final class UnsentInstances {
     UnsentInstances(InstanceTable instances) {
         this.instances = instances;
         this.unseenTo = instances.end();
+        instances.watchers.add(this);
+    }
+
+    void close() {
+        instances.watchers.remove(this);
     }
 
     void changed(long offset, boolean existed) {

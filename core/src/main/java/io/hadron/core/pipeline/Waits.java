@@ -123,7 +123,7 @@ final class Waits {
         }
         post(
                 entry,
-                EventInput.HERE,
+                InputEvent.HERE,
                 receivers(entry, Integer.MAX_VALUE),
                 mailbox -> {
                     mailbox.lastOffset = event.offset();
@@ -148,7 +148,7 @@ final class Waits {
         return Note.shorten(entry.type())
                 + " at offset "
                 + event.offset()
-                + (source == EventInput.HERE ? "" : " of partition " + source)
+                + (source == InputEvent.HERE ? "" : " of partition " + source)
                 + (event.dueMs() == 0
                         ? ""
                         : ", delayed until " + Instant.ofEpochMilli(event.dueMs()));

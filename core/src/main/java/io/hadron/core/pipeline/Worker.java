@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import io.hadron.core.model.ObjectId;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A client that handles one stage of a pipeline on this partition, during one term. */
 public final class Worker {
@@ -22,10 +23,12 @@ public final class Worker {
     boolean buildsKeys;
 
     long heldBytes;
+    private final PipelineState state;
     private boolean pulls;
     private long demandedBytes;
 
-    Worker(Crew crew, String name, int window) {
+    Worker(PipelineState state, Crew crew, String name, int window) {
+        this.state = state;
         this.crew = crew;
         this.name = name;
         this.window = window;
@@ -49,6 +52,26 @@ public final class Worker {
 
     public boolean pulls() {
         return pulls;
+    }
+
+    /** Returns a task, or null if it is stale. */
+    public PipelinesView.@Nullable Held task(long token) {
+        Offer offer = live(token);
+        return offer == null ? null : new PipelinesView.Held(offer.ref(), offer.run);
+    }
+
+    /** Tells whether a task is live, and its instance waits for it to go on with a cancellation. */
+    public boolean isCancelling(long token) {
+        Offer offer = live(token);
+        return offer != null && offer.run.instance.cancels(offer.run.stage);
+    }
+
+    /** Returns the offer of a task, or null if the task is stale. */
+    @Nullable Offer live(long token) {
+        Offer offer = held.get(token);
+        return offer != null && offer.isLive() && state.pipelines.containsKey(pipeline())
+                ? offer
+                : null;
     }
 
     void demand(int tasks) {

@@ -18,9 +18,8 @@ class EventFormatTest {
     /** The entries of feature level 14. */
     private static final List<EventEntry> HISTORY =
             List.of(
-                    new EventEntry.OffersSeen(new ObjectId(5), 2, new StraysView.Sight(9, 3)),
-                    new EventEntry.Handed(
-                            new ObjectId(5), 1, new StraysView.Position(4, List.of(7L))));
+                    new EventEntry.OffersSeen(new ObjectId(5), 2, new SeenInput(9, 3)),
+                    new EventEntry.Handed(new ObjectId(5), 1, new OfferPosition(4, List.of(7L))));
 
     private static final String RECORD =
             """
@@ -30,7 +29,7 @@ class EventFormatTest {
             """;
     private static final InputEvent EVENT = new InputEvent(5, 1, 0, 0, false, 0, 1, -77);
     private static final Stray STRAY = new Stray(Stray.Kind.KEYLESS, 2, "k", "ok", "/shop", 9);
-    private static final StraysView.Position POSITION = new StraysView.Position(6, List.of(5L));
+    private static final OfferPosition POSITION = new OfferPosition(6, List.of(5L));
     private static final List<PipelineEntry> ENTRIES =
             List.of(
                     new EventEntry.Forwarded(

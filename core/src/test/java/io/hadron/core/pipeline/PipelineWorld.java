@@ -205,7 +205,7 @@ final class PipelineWorld {
             default -> rig.complete(task);
         }
         // Some tasks stay, for reports that come twice or late.
-        if (rig.machine.view().held(task.worker(), task.token()) == null && !oneIn(5)) {
+        if (task.worker().task(task.token()) == null && !oneIn(5)) {
             rig.step(new PipelineInput.GiveBack(task.worker(), task.token()));
             tasks.remove(task);
         }

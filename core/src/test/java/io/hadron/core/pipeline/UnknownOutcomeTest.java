@@ -97,7 +97,7 @@ class UnknownOutcomeTest {
         rig.run("charge", 1);
         rig.lose("ship", 3);
         assertThat(rig.task("refund").detail().cause().doubt())
-                .isEqualTo(new Task.Doubt("ship", -1, 1));
+                .isEqualTo(new FlowInputs.Doubt("ship", -1, 1));
         rig.trigger(2);
         rig.run("charge", 1);
         rig.lose("ship", 2);

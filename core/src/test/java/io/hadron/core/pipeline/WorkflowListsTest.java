@@ -70,8 +70,8 @@ class WorkflowListsTest {
         Task last = items.get(1);
         var small = new PipelineEntry.Piece(0, null, 1);
         PipelinesView all = rig.machine.view();
-        assertThat(all.excess(all.held(last.worker(), last.token()), List.of(small))).isNull();
-        assertThat(all.excess(all.held(last.worker(), last.token()), List.of(small, small)))
+        assertThat(all.excess(last.worker().task(last.token()), List.of(small))).isNull();
+        assertThat(all.excess(last.worker().task(last.token()), List.of(small, small)))
                 .contains("1001 records over all items");
     }
 
@@ -84,13 +84,9 @@ class WorkflowListsTest {
         PipelinesView all = rig.machine.view();
         var small = new PipelineEntry.Piece(0, null, 1 << 20);
         var large = new PipelineEntry.Piece(0, null, 100 << 20);
-        assertThat(
-                        all.excess(
-                                all.held(task.worker(), task.token()),
-                                Collections.nCopies(16, small)))
+        assertThat(all.excess(task.worker().task(task.token()), Collections.nCopies(16, small)))
                 .contains("16 MiB");
-        assertThat(all.excess(all.held(task.worker(), task.token()), List.of(small, large)))
-                .isNull();
+        assertThat(all.excess(task.worker().task(task.token()), List.of(small, large))).isNull();
     }
 
     @Test

@@ -20,7 +20,7 @@ class WorkflowRepairTest {
         assertThat(rig.due("refund")).isEmpty();
         rig.done(items.get(1), 1);
         Task refund = rig.task("refund");
-        assertThat(refund.detail().cause()).isEqualTo(new Task.Cause("pick", "no"));
+        assertThat(refund.detail().cause()).isEqualTo(new FlowInputs.Cause("pick", "no"));
         assertThat(rig.done(refund)).containsExactly("paid0");
         rig.expect(0, "COMPENSATED: DONE SKIPPED DONE FAILED STOPPED DONE");
         assertThat(rig.give(Order.RERUN, 0, "ship"))
