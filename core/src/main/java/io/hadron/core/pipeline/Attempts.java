@@ -97,7 +97,7 @@ final class Attempts {
         Offer offer = worker.live(token);
         if (offer != null && !offer.isTaken()) {
             record.decideLazily(new Taken(offer.ref(), clock.nowMs(), worker.name));
-            if (worker.pulls() && worker.crew.pipeline.rules.attemptsOutliveWorkers()) {
+            if (worker.pulls() && worker.crew.pipeline.rules().attemptsOutliveWorkers()) {
                 mark(offer.ref(), Fact.PULLED);
             }
             offer.run.setLease(offer); // every entry about a stage ends its offer
@@ -117,7 +117,7 @@ final class Attempts {
             if (offer != null
                     && !offer.isTaken()
                     && offer.unlogged
-                    && !instance.graph.flow.recovering.get(task.stage)) {
+                    && !instance.graph().flow.recovering.get(task.stage())) {
                 offer.presumed = take(offer.worker, offer.token) != null;
             }
         }
@@ -130,7 +130,7 @@ final class Attempts {
             return offer.presumed;
         }
         return worker.isPaused()
-                || (offer != null && offer.lent && offer.run.instance.cancels(offer.run.stage));
+                || (offer != null && offer.lent && offer.run.instance.cancels(offer.run.stage()));
     }
 
     private void extend(Offer offer, long moreMs) {
@@ -140,11 +140,11 @@ final class Attempts {
         int seconds =
                 Math.clamp(
                         Math.ceilDiv(
-                                offer.deadlineMs - run.dueMs - run.spec().timeout().toMillis(),
+                                offer.deadlineMs - run.dueMs() - run.spec().timeout().toMillis(),
                                 1_000),
                         0,
                         Integer.MAX_VALUE);
-        if (run.instance.graph.rules.attemptsOutliveWorkers() && seconds > run.extraSeconds) {
+        if (run.instance.graph().rules().attemptsOutliveWorkers() && seconds > run.extraSeconds()) {
             record.decideLazily(new PipelineEntry.Extended(offer.ref(), seconds));
         }
     }
@@ -182,7 +182,7 @@ final class Attempts {
         long now = clock.nowMs();
         long took = Math.max(0, tookMs);
         String text = Note.shorten(reason);
-        if (retry instanceof Retry.Never && run.instance.graph.rules.tracksUnknownOutcomes()) {
+        if (retry instanceof Retry.Never && run.instance.graph().rules().tracksUnknownOutcomes()) {
             mark(ref, Fact.REJECTED);
         }
         record.decide(
@@ -196,7 +196,7 @@ final class Attempts {
     }
 
     private static long backOffMs(StageRun run) {
-        return run.spec().backoff().delayAfter(run.attempts).toMillis();
+        return run.spec().backoff().delayAfter(run.attempts()).toMillis();
     }
 
     private long dueMs(long delayMs) {
@@ -220,7 +220,7 @@ final class Attempts {
         if (held != null
                 && held.lent
                 && crews.isCurrent(held)
-                && held.run.state == StageRun.State.READY) {
+                && held.run.state() == StageRun.State.READY) {
             mark(held.ref(), Fact.RETURNED);
             record.hurry();
         }
@@ -229,7 +229,7 @@ final class Attempts {
     /** A gateway takes a task before it knows whether its answer reaches the handler. */
     private static boolean isTakenAhead(Offer offer) {
         return offer.worker.pulls()
-                && offer.run.instance.graph.rules.attemptsOutliveWorkers()
+                && offer.run.instance.graph().rules().attemptsOutliveWorkers()
                 && !offer.run.is(Mark.REOPENED);
     }
 
@@ -268,7 +268,7 @@ final class Attempts {
      * them.
      */
     void releaseEnded(Worker worker) {
-        if (worker.crew.pipeline.rules.attemptsOutliveWorkers()
+        if (worker.crew.pipeline.rules().attemptsOutliveWorkers()
                 && worker.heldBytes >= PipelineLimits.WORKER_BYTES) {
             worker.held.values().stream()
                     .filter(offer -> offer.isTaken() && !offer.isLive())
@@ -281,7 +281,7 @@ final class Attempts {
      * Takes the tasks from a worker whose channel has ended. See {@link PipelineInput.WorkerLeft}.
      */
     void takeBackAll(Worker worker, boolean lost) {
-        boolean outlive = worker.crew.pipeline.rules.attemptsOutliveWorkers();
+        boolean outlive = worker.crew.pipeline.rules().attemptsOutliveWorkers();
         for (long token : List.copyOf(worker.held.keySet())) {
             Offer offer = worker.live(token);
             if (offer == null || !offer.isTaken()) {
@@ -302,14 +302,14 @@ final class Attempts {
     void failInherited(Pipeline pipeline) {
         for (StageRun run : pipeline.instances.takenRuns()) {
             // A dead letter of a parallel stage may have ended the instance.
-            if (!run.instance.phase.isEnded()) {
+            if (!run.instance.phase().isEnded()) {
                 interrupt(pipeline.ref(run), run, "the partition got a new leader");
             }
         }
     }
 
     private void interrupt(Ref ref, StageRun run, String reason) {
-        fail(ref, run, clock.nowMs() - run.dueMs, reason, AT_ONCE);
+        fail(ref, run, clock.nowMs() - run.dueMs(), reason, AT_ONCE);
     }
 
     /** Forgets the attempts of a pipeline that is removed. */
@@ -321,7 +321,8 @@ final class Attempts {
     void expire() {
         while (nextDeadlineMs() <= clock.nowMs()) {
             Offer offer = running.removeFirst();
-            if (offer.worker.pulls() && offer.worker.crew.pipeline.rules.attemptsOutliveWorkers()) {
+            if (offer.worker.pulls()
+                    && offer.worker.crew.pipeline.rules().attemptsOutliveWorkers()) {
                 release(offer.worker, offer.token);
             }
             if (!offer.isLive()) {
@@ -335,7 +336,7 @@ final class Attempts {
                 fail(
                         offer.ref(),
                         offer.run,
-                        offer.deadlineMs - offer.run.dueMs,
+                        offer.deadlineMs - offer.run.dueMs(),
                         "no result within the time limit",
                         new Retry.AfterBackOff());
             }

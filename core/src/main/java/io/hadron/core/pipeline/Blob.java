@@ -32,6 +32,11 @@ public final class Blob {
         return span.logOffset;
     }
 
+    /** Returns the position of that record among the bytes of the log. */
+    long logPosition() {
+        return span.position;
+    }
+
     /** Returns the bytes within the value of that log record. */
     public ByteBuffer in(ByteBuffer logRecord) {
         return logRecord.slice(logRecord.position() + PipelineRecords.HEAD_BYTES + at, size);

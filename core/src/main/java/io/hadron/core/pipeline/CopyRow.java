@@ -6,6 +6,7 @@ import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.QualifiedName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,10 @@ final class CopyRow {
                     blobs.add(blob);
                 });
         this.bytes = out.toBytes();
+    }
+
+    List<Blob> blobs() {
+        return Collections.unmodifiableList(blobs);
     }
 
     ByteBuffer bytes() {

@@ -22,7 +22,9 @@ final class Crew {
 
     /** Returns the queue of the stage, or null while the crew must get no tasks. */
     @Nullable StageQueue queue() {
-        return pipeline.paused || pipeline.following != null ? null : pipeline.stages.get(stage);
+        return pipeline.isPaused() || pipeline.following() != null
+                ? null
+                : pipeline.stages().get(stage);
     }
 
     /** Returns the next worker that has room, or null. */

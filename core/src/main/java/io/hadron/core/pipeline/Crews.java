@@ -30,7 +30,7 @@ final class Crews implements WorkerTable {
     }
 
     PipelineStep join(PipelineInput.WorkerJoined input) {
-        Pipeline pipeline = state.pipelines.get(input.pipeline());
+        Pipeline pipeline = state.pipelines().get(input.pipeline());
         if (pipeline == null || !takesWorkers(pipeline, input.stage())) {
             return PipelineStep.refused(PipelineOutcome.Refusal.UNKNOWN_STAGE);
         }
@@ -47,7 +47,7 @@ final class Crews implements WorkerTable {
     }
 
     private static boolean takesWorkers(Pipeline pipeline, String name) {
-        return pipeline.graphs.values().stream()
+        return pipeline.graphs().values().stream()
                 .flatMap(graph -> graph.spec().stages().stream())
                 .anyMatch(stage -> stage.name().equals(name) && stage.await() == null);
     }
@@ -68,7 +68,7 @@ final class Crews implements WorkerTable {
 
     /** Tells whether the run of an offer, live or not, is still part of a running instance. */
     boolean isCurrent(Offer offer) {
-        return state.pipelines.containsKey(offer.worker.pipeline()) && offer.run.isCurrent();
+        return state.pipelines().containsKey(offer.worker.pipeline()) && offer.run.isCurrent();
     }
 
     /** Tells whether a worker of the pipeline builds its keys itself. */

@@ -37,17 +37,17 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
     private boolean reached(EventInput.Reached input) {
         InputEvent event = input.read().event();
         Pipeline pipeline = state.require(input.read().pipeline());
-        EventOffers offers = pipeline.strays.offers;
+        EventOffers offers = pipeline.strays().offers;
         if (event.keyHash() == InputEvent.NO_KEY) {
             return false;
         }
-        boolean blurred = event.offset() < offers.blurredTo;
+        boolean blurred = event.offset() < offers.blurredTo();
         // An event must not overtake an early one of its key, so it takes the same way.
         boolean follows =
                 input.untilMs() > 0
                         && !blurred
                         && !offers.isMarked(event.offset())
-                        && offers.keptKeys.containsKey(event.keyHash());
+                        && offers.keptKeys().containsKey(event.keyHash());
         if ((!follows && deliver(input.read(), event.offset()))
                 || offers.isMarked(event.offset())) {
             return true;
@@ -61,7 +61,7 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
                         event.offset(),
                         event.keyHash(),
                         input.untilMs(),
-                        !blurred && offers.listed.size() < input.mostListed()));
+                        !blurred && offers.listed().size() < input.mostListed()));
         return true;
     }
 
@@ -77,7 +77,7 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
             return true;
         }
         boolean claimed = cancels || isRepeat(pipeline, entry.event(), InputEvent.HERE);
-        if (claimed && !pipeline.strays.offers.isMarked(entry.event().offset())) {
+        if (claimed && !pipeline.strays().offers.isMarked(entry.event().offset())) {
             record.decideLazily(
                     new EventEntry.Claimed(pipeline.id, List.of(entry.event().offset())));
         }
@@ -107,7 +107,7 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
     private static boolean isRepeat(Pipeline pipeline, InputEvent event, int source) {
         long mark = Mailbox.mark(event, source);
         // A key may have very many instances, and an event goes to all of them.
-        return pipeline.strays.isRecent(event)
+        return pipeline.strays().isRecent(event)
                 || pipeline
                         .keys
                         .find(event.keyHash(), event.keyCheck(), _ -> true, 16, _ -> true)
@@ -116,7 +116,7 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
     }
 
     private static boolean has(Instance instance, long mark) {
-        Mailbox mailbox = instance.flow == null ? null : PackedInstance.mailbox(instance);
+        Mailbox mailbox = instance.flow() == null ? null : PackedInstance.mailbox(instance);
         return mailbox != null && mailbox.has(mark);
     }
 
@@ -157,9 +157,9 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
             if (instance == null) {
                 continue; // it has ended meanwhile, and left the history
             }
-            if (instance.flow == null) {
+            if (instance.flow() == null) {
                 compensate(pipeline, instance);
-            } else if (!instance.phase.isEnded()) {
+            } else if (!instance.phase().isEnded()) {
                 record.decide(
                         new EventEntry.Withdrawn(
                                 pipeline.id,
@@ -179,19 +179,19 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
     /** A new {@code cancelOn} also holds for the open instances, unless they wait for its type. */
     private static boolean cancels(
             Pipeline pipeline, Instance instance, PipelineEntry.Received entry) {
-        FlowGraph own = instance.graph.flow;
+        FlowGraph own = instance.graph().flow;
         return own.cancelsOn(entry.type())
                 || (pipeline.graph().flow.cancelsOn(entry.type())
                         && own.waitsFor(entry.type()) == 0
-                        && (instance.flow != null || entry.event().dueMs() == 0));
+                        && (instance.flow() != null || entry.event().dueMs() == 0));
     }
 
     /** Cancels a redriven instance before its first task, if it was withdrawn as a dead letter. */
     void redriven(Pipeline pipeline, long offset) {
         Instance instance = pipeline.instances.get(offset);
         if (instance != null
-                && instance.flow != null
-                && instance.flow.wakeMs <= clock.toWall(clock.nowMs())) {
+                && instance.flow() != null
+                && instance.flow().wakeMs() <= clock.toWall(clock.nowMs())) {
             boolean _ = cancelIfDue(pipeline, instance);
         }
     }
@@ -199,7 +199,7 @@ record EventDelivery(PipelineState state, OpenRecord record, MachineClock clock,
     /** Cancels an instance if its next timer is a delayed event of {@code cancelOn}. */
     boolean cancelIfDue(Pipeline pipeline, Instance instance) {
         Mailbox mailbox = PackedInstance.mailbox(instance);
-        if (mailbox == null || mailbox.cancelAtMs > instance.flow().wakeMs) {
+        if (mailbox == null || mailbox.cancelAtMs() > instance.requireFlow().wakeMs()) {
             return false;
         }
         record.decide(new EventEntry.WithdrawalDue(pipeline.id, instance.offset));

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -40,6 +41,18 @@ final class EventOffers {
 
     EventOffers(InputPosition input) {
         this.input = input;
+    }
+
+    NavigableMap<Long, Listed> listed() {
+        return Collections.unmodifiableNavigableMap(listed);
+    }
+
+    Map<Long, Integer> keptKeys() {
+        return Collections.unmodifiableMap(keptKeys);
+    }
+
+    long blurredTo() {
+        return blurredTo;
     }
 
     void add(EventEntry.Offered entry) {

@@ -42,6 +42,22 @@ final class Flow {
         this.keyCheck = keyCheck;
     }
 
+    boolean isCancelling() {
+        return cancelling;
+    }
+
+    long wakeMs() {
+        return wakeMs;
+    }
+
+    char wants() {
+        return wants;
+    }
+
+    int listBytes() {
+        return listBytes;
+    }
+
     Mailbox openMailbox() {
         if (mailbox == null) {
             mailbox = new Mailbox();

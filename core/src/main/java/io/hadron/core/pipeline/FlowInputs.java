@@ -65,7 +65,7 @@ public final class FlowInputs {
             return List.of(Blob.TIMEOUT);
         }
         return wait != 0
-                ? instance.flow().mail().stream()
+                ? instance.requireFlow().mail().stream()
                         .filter(mail -> mail.takenBy == wait)
                         .map(mail -> mail.blob)
                         .toList()

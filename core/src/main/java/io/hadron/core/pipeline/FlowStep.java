@@ -199,7 +199,7 @@ record FlowStep(Pipeline pipeline, Instance instance, long atMs) {
             }
         }
         boolean failed = outlook.any(State.FAILED);
-        if (outlook.any(State.STOPPED) && (instance.flow().cancelling || !failed)) {
+        if (outlook.any(State.STOPPED) && (instance.requireFlow().cancelling || !failed)) {
             pipeline.end(instance, Phase.CANCELLED, Pipeline.Count.CANCELLED, atMs);
         } else if (failed) {
             pipeline.end(instance, Phase.COMPENSATED, Pipeline.Count.COMPENSATED, atMs);

@@ -59,6 +59,22 @@ final class Following {
         this.shelved = new StagedInstances(pipeline);
     }
 
+    boolean isMerging() {
+        return merging;
+    }
+
+    boolean isComplete() {
+        return complete;
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    boolean isSourcePaused() {
+        return sourcePaused;
+    }
+
     boolean isStaged(long offset) {
         return staged(offset) != null;
     }

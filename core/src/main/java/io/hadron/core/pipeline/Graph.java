@@ -70,6 +70,10 @@ public final class Graph {
         this.sizes = FlowSizes.of(spec);
     }
 
+    PipelineRules rules() {
+        return rules;
+    }
+
     public long revision() {
         return revision;
     }

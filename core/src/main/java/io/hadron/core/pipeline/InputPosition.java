@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -34,6 +35,26 @@ final class InputPosition {
 
     InputPosition(long head) {
         this.head = head;
+    }
+
+    NavigableMap<Long, Long> duplicates() {
+        return Collections.unmodifiableNavigableMap(duplicates);
+    }
+
+    SortedMap<Long, Long> undecided() {
+        return Collections.unmodifiableSortedMap(undecided);
+    }
+
+    long head() {
+        return head;
+    }
+
+    long rereadFrom() {
+        return rereadFrom;
+    }
+
+    long receivedTo() {
+        return receivedTo;
     }
 
     boolean isDuplicate(long offset) {

@@ -73,6 +73,46 @@ final class Instance {
         this.runs = new StageRun[graph.size()];
     }
 
+    Graph graph() {
+        return graph;
+    }
+
+    @Nullable Flow flow() {
+        return flow;
+    }
+
+    @Nullable EventIdentity identity() {
+        return identity;
+    }
+
+    Blob root() {
+        return root;
+    }
+
+    Phase phase() {
+        return phase;
+    }
+
+    int run() {
+        return run;
+    }
+
+    long startedMs() {
+        return startedMs;
+    }
+
+    long timeMs() {
+        return timeMs;
+    }
+
+    boolean isTruncated() {
+        return truncated;
+    }
+
+    long before() {
+        return before;
+    }
+
     void checkStage(int stage) {
         Invariant.check(
                 stage >= 0 && stage < graph.size(), "instance %d has no stage %d", offset, stage);
@@ -90,7 +130,7 @@ final class Instance {
         return false;
     }
 
-    Flow flow() {
+    Flow requireFlow() {
         return Objects.requireNonNull(flow);
     }
 

@@ -23,7 +23,7 @@ public record InstanceFinder(boolean parkedOnly, OptionalLong keyHash, String ph
         if (!mayBeRow(view.pipeline)) {
             return parkedOnly
                     ? parked(table, from, down)
-                    : rest(table.resident.navigableKeySet(), from, down);
+                    : rest(table.resident().navigableKeySet(), from, down);
         }
         if (keyHash.isPresent()) {
             List<Long> ofKey = view.offsetsOfKey(keyHash.getAsLong(), MOST_OF_KEY);
@@ -40,15 +40,15 @@ public record InstanceFinder(boolean parkedOnly, OptionalLong keyHash, String ph
 
     private boolean mayBeRow(Pipeline pipeline) {
         RowCounts rows = pipeline.instances.rows.counts;
-        StageQueue queue = pipeline.stages.get(stage);
+        StageQueue queue = pipeline.stages().get(stage);
         // A resting instance is at a stage only if that waits or is parked, or if the instance is
         // in line to run it again.
         boolean atStage =
                 stage.isEmpty()
                         || (queue != null
-                                && (queue.parked > 0
+                                && (queue.parked() > 0
                                         || (!parkedOnly
-                                                && queue.awaiting
+                                                && queue.awaiting()
                                                                 + rows.in(Phase.QUEUED)
                                                                 + rows.in(Phase.BEHIND_KEY)
                                                                 + rows.in(Phase.DELAYED)
@@ -61,11 +61,11 @@ public record InstanceFinder(boolean parkedOnly, OptionalLong keyHash, String ph
     }
 
     private static Iterator<Long> parked(InstanceTable table, long from, boolean down) {
-        var first = down ? table.resident.floorEntry(from) : table.resident.ceilingEntry(from);
+        var first = down ? table.resident().floorEntry(from) : table.resident().ceilingEntry(from);
         Iterator<Instance> rest =
                 first == null
                         ? List.<Instance>of().iterator()
-                        : rest(table.parked, first.getValue(), down);
+                        : rest(table.parked(), first.getValue(), down);
         return new Iterator<>() {
             @Override
             public boolean hasNext() {

@@ -4,11 +4,15 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.rows.RowKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.OptionalInt;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +69,30 @@ final class InstanceTable {
         this.lanes = new KeyLanes(rows);
     }
 
+    NavigableMap<Long, Instance> resident() {
+        return Collections.unmodifiableNavigableMap(resident);
+    }
+
+    NavigableSet<Instance> parked() {
+        return Collections.unmodifiableNavigableSet(parked);
+    }
+
+    Set<Instance> history() {
+        return Collections.unmodifiableSet(history);
+    }
+
+    int running() {
+        return running;
+    }
+
+    int waiting() {
+        return waiting;
+    }
+
+    long historyHeapBytes() {
+        return historyHeapBytes;
+    }
+
     int size() {
         return resident.size() + rows.size();
     }
@@ -83,6 +111,10 @@ final class InstanceTable {
 
     int queued() {
         return queued.size() + (int) rows.queued.count();
+    }
+
+    int parkedCount() {
+        return parked.size() + (int) rows.parked.count();
     }
 
     /** Counts the instances that run, or wait only for other instances. */
@@ -157,7 +189,9 @@ final class InstanceTable {
                         new Instance(-1, any.graph, keyHash, any.root),
                         new Instance(Long.MAX_VALUE, any.graph, keyHash, any.root))
                 .stream()
-                .filter(letter -> letter.flow().keyCheck == keyCheck || letter.flow().keyCheck == 0)
+                .filter(letter ->
+                        letter.requireFlow().keyCheck == keyCheck
+                                || letter.requireFlow().keyCheck == 0)
                 .toList();
     }
 

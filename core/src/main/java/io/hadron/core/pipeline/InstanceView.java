@@ -88,15 +88,15 @@ public final class InstanceView {
     }
 
     public int run() {
-        return instance.run;
+        return instance.run();
     }
 
     public Phase phase() {
-        return instance.phase;
+        return instance.phase();
     }
 
     public Graph graph() {
-        return instance.graph;
+        return instance.graph();
     }
 
     public long keyHash() {
@@ -104,21 +104,21 @@ public final class InstanceView {
     }
 
     public Blob root() {
-        return instance.root;
+        return instance.root();
     }
 
     public long startedMs() {
-        return instance.startedMs;
+        return instance.startedMs();
     }
 
     /** Returns the time of the end; for an open instance, the end of its delay or 0. */
     public long timeMs() {
-        return instance.timeMs;
+        return instance.timeMs();
     }
 
     /** Returns the offset of the open instance of the same key just before this one, or -1. */
     public long behind() {
-        return instance.before;
+        return instance.before();
     }
 
     /**
@@ -126,12 +126,12 @@ public final class InstanceView {
      * is parked.
      */
     public boolean isAt(String stage, boolean parked) {
-        int index = instance.graph.spec().stageIndex(stage);
+        int index = instance.graph().spec().stageIndex(stage);
         StageRun run = index < 0 ? null : unpacked().stageRun(index);
         return run != null
                 && (parked
                         ? run.has(StageRun.State.PARKED)
-                        : !run.state.isEnded() && !instance.phase.isEnded());
+                        : !run.state().isEnded() && !instance.phase().isEnded());
     }
 
     public List<Note> notes() {
@@ -146,19 +146,19 @@ public final class InstanceView {
     /** Returns the events without a known id, if the instance waits for further ones. */
     public List<Blob> unidentifiedEvents() {
         Mailbox mailbox =
-                instance.flow == null || instance.flow.wants == 0
+                instance.flow() == null || instance.flow().wants() == 0
                         ? null
                         : PackedInstance.mailbox(instance);
         return mailbox == null ? List.of() : mailbox.unidentified();
     }
 
     public boolean isCancelling() {
-        return instance.flow != null && instance.flow.cancelling;
+        return instance.flow() != null && instance.flow().isCancelling();
     }
 
     public List<Stage> stages() {
         StageViews views = new StageViews(unpacked(), new Outlook(unpacked()));
-        return IntStream.range(0, instance.graph.size()).mapToObj(views::stage).toList();
+        return IntStream.range(0, instance.graph().size()).mapToObj(views::stage).toList();
     }
 
     public Work work(int stage) {
@@ -172,7 +172,7 @@ public final class InstanceView {
 
     /** Tells whether {@link #root} lacks the value of the event. */
     public boolean isTruncated() {
-        return instance.truncated;
+        return instance.isTruncated();
     }
 
     /** Returns the positions of the stages that may still run. */
@@ -182,7 +182,7 @@ public final class InstanceView {
 
     /** Returns the heap for the lists, as a measure of the work to read or change the stages. */
     public int listBytes() {
-        return instance.flow == null ? 0 : instance.flow.listBytes;
+        return instance.flow() == null ? 0 : instance.flow().listBytes();
     }
 
     private Instance unpacked() {

@@ -28,7 +28,7 @@ final class Intake {
         } else {
             // An event whose delay is over keeps its place among the events of its key.
             List<InputEvent> events =
-                    state.rules.delayedEventsFreeTheirKey()
+                    state.rules().delayedEventsFreeTheirKey()
                             ? range.events().stream()
                                     .map(event -> event.at(driverMs))
                                     .map(state::storable)
@@ -44,7 +44,7 @@ final class Intake {
                             events),
                     range.bytes());
         }
-        if (state.rules.isAtLeast(PipelineRules.DELAYS) && range.unmatched() > 0) {
+        if (state.rules().isAtLeast(PipelineRules.DELAYS) && range.unmatched() > 0) {
             record.decideLazily(new Unmatched(range.pipeline(), range.unmatched()));
         }
     }
@@ -56,9 +56,9 @@ final class Intake {
 
     /** Begins each generation of rules up to this one, unless the partition has no pipelines. */
     void raiseRules(PipelineRules wanted, long driverMs) {
-        while (state.isUsed() && !state.rules.isAtLeast(wanted)) {
+        while (state.isUsed() && !state.rules().isAtLeast(wanted)) {
             record.decide(
-                    switch (state.rules) {
+                    switch (state.rules()) {
                         case FIRST -> new Upgraded(driverMs, clock.nowMs());
                         case DELAYS -> new PipelineEntry.Safeguarded();
                         case OUTCOMES, ROWS -> new PipelineEntry.RowsBegun();
@@ -67,15 +67,15 @@ final class Intake {
     }
 
     void salt(long origin) {
-        for (Pipeline pipeline : state.pipelines.values()) {
-            if (pipeline.following == null && pipeline.keyForms.salt() == 0) {
+        for (Pipeline pipeline : state.pipelines().values()) {
+            if (pipeline.following() == null && pipeline.keyForms.salt() == 0) {
                 record.decideLazily(KeyForms.salted(pipeline.id, origin));
             }
         }
     }
 
     void wake(long wallMs, boolean crowded) {
-        for (Pipeline pipeline : state.pipelines.values()) {
+        for (Pipeline pipeline : state.pipelines().values()) {
             if (!crowded && pipeline.nextWakeMs() <= wallMs) {
                 record.decide(new Woken(pipeline.id, wallMs, clock.nowMs()));
             }
@@ -86,7 +86,7 @@ final class Intake {
     /** Returns the wall time at which the next delay ends, or {@link Long#MAX_VALUE}. */
     long nextWakeMs() {
         long next = Long.MAX_VALUE;
-        for (Pipeline pipeline : state.pipelines.values()) {
+        for (Pipeline pipeline : state.pipelines().values()) {
             next = Math.min(next, pipeline.nextWakeMs());
         }
         return next;

@@ -57,7 +57,7 @@ final class KeyIndex {
     void want(Instance instance, char wants) {
         if (wants != wants(instance)) {
             boolean listed = kept && open.remove(instance);
-            instance.flow().wants = wants;
+            instance.requireFlow().wants = wants;
             if (listed) {
                 open.add(instance);
             }

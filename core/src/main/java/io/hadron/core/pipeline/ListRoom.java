@@ -13,13 +13,13 @@ public record ListRoom(long freeBytes, long leastBytes, boolean reserve) {
 
     /** Tells whether the first due task of a queue may go out. Each task may return a full list. */
     boolean admits(Pipeline pipeline, StageQueue queue) {
-        StageRun run = queue.due.first();
+        StageRun run = queue.due().first();
         Instance instance = run.instance;
-        if (instance.flow == null || !instance.graph.flow.node(run.stage).makesList()) {
+        if (instance.flow() == null || !instance.graph().flow.node(run.stage()).makesList()) {
             return true;
         }
-        long promised = queue.inFlight() * instance.graph.sizes.fullLists();
-        return promised < Math.max(freeBytes, leastBytes - pipeline.resting.listBytes)
-                || (promised == 0 && reserve && instance.flow.listBytes > 0);
+        long promised = queue.inFlight() * instance.graph().sizes.fullLists();
+        return promised < Math.max(freeBytes, leastBytes - pipeline.resting.listBytes())
+                || (promised == 0 && reserve && instance.flow().listBytes() > 0);
     }
 }

@@ -45,6 +45,10 @@ final class Mailbox {
     /** The wall time at which a delayed event of {@code cancelOn} is due. */
     long cancelAtMs = Flow.NEVER;
 
+    long cancelAtMs() {
+        return cancelAtMs;
+    }
+
     /** Returns what an event is known by: its id, or else its place. */
     static long mark(InputEvent event, int source) {
         return event.id() != 0 ? event.id() : (source + 2L) << 48 ^ event.offset();

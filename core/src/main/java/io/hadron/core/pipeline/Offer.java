@@ -50,7 +50,7 @@ final class Offer implements StageRun.Lease {
 
     /** Returns the open offer of a run, or null. */
     static @Nullable Offer of(StageRun run) {
-        return (Offer) run.lease;
+        return (Offer) run.lease();
     }
 
     long endMs() {
@@ -62,10 +62,11 @@ final class Offer implements StageRun.Lease {
     }
 
     boolean isLive() {
-        return equals(run.lease);
+        return equals(run.lease());
     }
 
     PipelineEntry.Ref ref() {
-        return new PipelineEntry.Ref(worker.pipeline(), run.instance.offset, run.stage, run.item);
+        return new PipelineEntry.Ref(
+                worker.pipeline(), run.instance.offset, run.stage(), run.item());
     }
 }

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -38,6 +39,10 @@ final class OfferHistory {
     private long forgottenFrom;
 
     private long forgottenTo;
+
+    SortedMap<Integer, SeenInput> sights() {
+        return Collections.unmodifiableSortedMap(sights);
+    }
 
     boolean isEmpty() {
         return sights.isEmpty() && reached.isEmpty();

@@ -130,7 +130,7 @@ final class OrderApplier {
 
     private void compensate() {
         note(Note.Kind.COMPENSATING, Note.NO_STAGE, 0);
-        instance.flow().cancelling = true;
+        instance.requireFlow().cancelling = true;
         FlowStep step = new FlowStep(pipeline, instance, entry.atMs());
         instance.graph.flow.order.stream().filter(instance::cancels).forEach(step::stop);
         // The compensation must not wait for a long back-off of the stage whose outcome it needs.

@@ -26,7 +26,7 @@ final class Orders {
     }
 
     void pause(PipelineInput.SetPaused input) {
-        if (state.require(input.pipeline()).paused != input.paused()) {
+        if (state.require(input.pipeline()).isPaused() != input.paused()) {
             record.decide(new PauseChanged(input.pipeline(), input.paused()));
         }
     }
@@ -44,7 +44,7 @@ final class Orders {
                         : input.order();
         OptionalInt stage = OptionalInt.empty();
         if (!input.stage().isEmpty()) {
-            int index = instance.graph.spec().stageIndex(input.stage());
+            int index = instance.graph().spec().stageIndex(input.stage());
             if (index < 0) {
                 return PipelineStep.refused(Refusal.UNKNOWN_STAGE);
             }
@@ -59,7 +59,7 @@ final class Orders {
             return PipelineStep.of(misfit);
         }
         if (order == Order.COMPENSATE) {
-            if (instance.flow().cancelling) {
+            if (instance.requireFlow().isCancelling()) {
                 return PipelineStep.ACCEPTED;
             }
             attempts.presumeTaken(instance);
@@ -76,24 +76,24 @@ final class Orders {
     }
 
     private static @Nullable Refusal refusal(Order order, Instance instance, OptionalInt stage) {
-        if (instance.truncated && order != Order.CANCEL) {
+        if (instance.isTruncated() && order != Order.CANCEL) {
             return Refusal.TRUNCATED;
         }
         return switch (order) {
             case RETRY, RETRY_LATEST -> instance.isParked(stage) ? null : Refusal.NOT_PARKED;
-            case CANCEL, COMPENSATE -> instance.phase.isEnded() ? Refusal.ENDED : null;
-            case RERUN, RERUN_LATEST -> instance.phase.isEnded() ? null : Refusal.OPEN;
+            case CANCEL, COMPENSATE -> instance.phase().isEnded() ? Refusal.ENDED : null;
+            case RERUN, RERUN_LATEST -> instance.phase().isEnded() ? null : Refusal.OPEN;
             case REDRIVE ->
-                    instance.phase == Phase.DEAD_LETTERED
+                    instance.phase() == Phase.DEAD_LETTERED
                             ? null
-                            : instance.phase.isEnded() ? Refusal.ENDED : Refusal.OPEN;
+                            : instance.phase().isEnded() ? Refusal.ENDED : Refusal.OPEN;
         };
     }
 
     private static @Nullable Unfit misfit(
             Pipeline pipeline, Order order, Instance instance, OptionalInt stage) {
         if (order.takesEnded()) {
-            long keyCheck = instance.flow == null ? 0 : instance.flow.keyCheck;
+            long keyCheck = instance.flow() == null ? 0 : instance.flow().keyCheck;
             if (pipeline.graph().spec().unique()
                     && pipeline.keys.isOpen(instance.keyHash, keyCheck)) {
                 return new Unfit("another instance of its key is open");
@@ -101,7 +101,7 @@ final class Orders {
             String misfit =
                     stage.isEmpty()
                             ? null
-                            : new Reruns(instance, instance.graph).misfit(stage.getAsInt());
+                            : new Reruns(instance, instance.graph()).misfit(stage.getAsInt());
             if (misfit != null) {
                 return new Unfit(misfit);
             }
@@ -109,10 +109,10 @@ final class Orders {
         if (!order.isLatest()) {
             return null;
         }
-        RevisionChange change = new RevisionChange(instance, instance.graph, pipeline.graph());
+        RevisionChange change = new RevisionChange(instance, instance.graph(), pipeline.graph());
         BitSet anew = OrderApplier.anew(instance, order, stage);
         for (StageRun task : order.isRerun() ? List.<StageRun>of() : instance.tasks()) {
-            if (anew.get(task.stage) && task.needsOutcome() && !change.keepsPlace(task.stage)) {
+            if (anew.get(task.stage()) && task.needsOutcome() && !change.keepsPlace(task.stage())) {
                 return new Unfit(
                         "the stage "
                                 + task.spec().name()

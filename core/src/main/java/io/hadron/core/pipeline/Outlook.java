@@ -162,7 +162,7 @@ final class Outlook {
         if (states[stage] == State.PENDING
                 && !named.isEmpty()
                 && !isCalled(stage)
-                && !instance.flow().cancelling) {
+                && !instance.requireFlow().cancelling) {
             return "runs only if " + String.join(" or ", named) + " is given up";
         }
         return states[stage] == State.SKIPPED

@@ -6,6 +6,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,10 @@ final class OutputLanes {
 
     OutputLanes(PayloadTable payloads) {
         this.payloads = payloads;
+    }
+
+    SortedMap<TargetPartition, OutputLane> busy() {
+        return Collections.unmodifiableSortedMap(busy);
     }
 
     /**

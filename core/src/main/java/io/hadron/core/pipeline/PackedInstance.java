@@ -46,7 +46,7 @@ final class PackedInstance {
         for (byte bits : left) {
             packer.out.writeByte(bits);
         }
-        Flow flow = instance.flow();
+        Flow flow = instance.requireFlow();
         FlowCodec.Writer writer =
                 new FlowCodec.Writer(packer.out, packer::text, packer::blob, true);
         writer.mailbox(flow.mailbox);
@@ -87,7 +87,7 @@ final class PackedInstance {
     static void unpack(Instance instance) {
         if (instance.runs.length == 0) {
             read(instance);
-            instance.flow().packed = null;
+            instance.requireFlow().packed = null;
         }
     }
 
@@ -98,11 +98,11 @@ final class PackedInstance {
         }
         Instance copy =
                 new Instance(instance.offset, instance.graph, instance.keyHash, instance.root);
-        Flow flow = new Flow(instance.flow().keyCheck);
-        flow.cancelling = instance.flow().cancelling;
-        flow.packed = instance.flow().packed;
-        flow.wants = instance.flow().wants;
-        flow.wakeMs = instance.flow().wakeMs;
+        Flow flow = new Flow(instance.requireFlow().keyCheck);
+        flow.cancelling = instance.requireFlow().cancelling;
+        flow.packed = instance.requireFlow().packed;
+        flow.wants = instance.requireFlow().wants;
+        flow.wakeMs = instance.requireFlow().wakeMs;
         copy.flow = flow;
         copy.run = instance.run;
         copy.hops = instance.hops;
@@ -128,22 +128,24 @@ final class PackedInstance {
 
     /** Returns the mailbox for reading, without unpacking the runs. */
     static @Nullable Mailbox mailbox(Instance instance) {
-        return instance.runs.length > 0 ? instance.flow().mailbox : reader(instance).mailbox();
+        return instance.runs.length > 0
+                ? instance.requireFlow().mailbox
+                : reader(instance).mailbox();
     }
 
     private static void read(Instance instance) {
         FlowCodec.Reader reader = reader(instance);
-        instance.flow().mailbox = reader.mailbox();
+        instance.requireFlow().mailbox = reader.mailbox();
         reader.progress(instance);
     }
 
     private static byte[] bytes(Instance instance) {
-        Object[] named = Objects.requireNonNull(instance.flow().packed);
+        Object[] named = Objects.requireNonNull(instance.requireFlow().packed);
         return (byte[]) named[named.length - 1];
     }
 
     private static FlowCodec.Reader reader(Instance instance) {
-        Object[] named = Objects.requireNonNull(instance.flow().packed);
+        Object[] named = Objects.requireNonNull(instance.requireFlow().packed);
         byte[] bytes = bytes(instance);
         ByteReader in = new ByteReader(ByteBuffer.wrap(bytes).position(1 + bytes[0]));
         Supplier<Object> next =

@@ -91,6 +91,46 @@ final class Pipeline {
         this.setbacks = new Setbacks(this, outputs);
     }
 
+    SortedMap<Long, Graph> graphs() {
+        return Collections.unmodifiableSortedMap(graphs);
+    }
+
+    SortedMap<String, StageQueue> stages() {
+        return Collections.unmodifiableSortedMap(stages);
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    long unmatched() {
+        return unmatched;
+    }
+
+    PipelineRules rules() {
+        return rules;
+    }
+
+    int mostRunning() {
+        return mostRunning;
+    }
+
+    boolean isWaking() {
+        return waking;
+    }
+
+    NavigableMap<Long, Long> keyIds() {
+        return Collections.unmodifiableNavigableMap(keyIds);
+    }
+
+    @Nullable Following following() {
+        return following;
+    }
+
+    Strays strays() {
+        return strays;
+    }
+
     /** Returns the newest revision. */
     Graph graph() {
         return graphs.lastEntry().getValue();

@@ -6,7 +6,6 @@ import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.pipeline.PipelineEntry.Reading;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The deciding side of the machine, for one term. It passes each input to the part that decides it.
@@ -40,7 +39,7 @@ final class PipelineLeader {
         this.record = record;
         this.term = term;
         this.batchBytes = batchBytes;
-        this.clock = new MachineClock(state.lastMs, driverMs);
+        this.clock = new MachineClock(state.lastMs(), driverMs);
         this.intake = new Intake(state, record, clock);
         this.offers = new TaskOffers(state, crews, record, clock);
         this.attempts = new Attempts(crews, record, clock);
@@ -57,10 +56,10 @@ final class PipelineLeader {
         if (state.isUsed()) {
             begin();
             waits.followClock();
-            state.pipelines
+            state.pipelines()
                     .values()
                     .forEach(
-                            state.rules.attemptsOutliveWorkers()
+                            state.rules().attemptsOutliveWorkers()
                                     ? resumptions::inherit
                                     : attempts::failInherited);
         }
@@ -127,7 +126,7 @@ final class PipelineLeader {
             case PipelineInput.Resolve in ->
                     step = new Resolutions(state, record, clock).resolve(in);
             case PipelineInput.CloseIds in -> {
-                if (state.rules.spillsInstances()) {
+                if (state.rules().spillsInstances()) {
                     record.decideLazily(new PipelineEntry.IdsClosed(in.pipeline()));
                 }
             }
@@ -192,7 +191,7 @@ final class PipelineLeader {
                 new CopyEntry.TakenOver(
                         pipeline.id,
                         clock.nowMs(),
-                        Objects.requireNonNull(pipeline.following).unplaced.stream()
+                        CopyRow.unplaced(pipeline, state.outputs).stream()
                                 .map(row -> row.output(pipeline))
                                 .map(output ->
                                         input.places().apply(output.stream(), output.partition()))
@@ -217,14 +216,14 @@ final class PipelineLeader {
     }
 
     private void shortenHistory(ObjectId id, int kept) {
-        if (state.rules.isAtLeast(PipelineRules.DELAYS)
-                && state.require(id).instances.history.size() > kept) {
+        if (state.rules().isAtLeast(PipelineRules.DELAYS)
+                && state.require(id).instances.history().size() > kept) {
             record.decideLazily(new PipelineEntry.Forgotten(id, kept));
         }
     }
 
     private void move(PayloadMove move, List<ByteBuffer> bytes) {
-        Pipeline pipeline = state.pipelines.get(move.pipeline());
+        Pipeline pipeline = state.pipelines().get(move.pipeline());
         Instance instance = pipeline == null ? null : pipeline.instances.get(move.offset());
         if (instance != null && instance.blobs().equals(move.blobs())) {
             record.decide(new PipelineEntry.Moved(move.pipeline(), move.offset()), bytes);

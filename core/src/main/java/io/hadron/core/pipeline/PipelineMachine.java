@@ -148,7 +148,7 @@ public final class PipelineMachine {
 
     /** Returns a measure, in bytes, of the work that a replay since the last snapshot takes. */
     public long weightSinceSnapshot() {
-        return state.weightSinceSnapshot;
+        return state.weightSinceSnapshot();
     }
 
     /**
@@ -158,7 +158,7 @@ public final class PipelineMachine {
     public long neededFrom() {
         long from = state.payloads.neededFrom();
         for (StateExport export : exports) {
-            from = Math.min(from, export.neededFrom);
+            from = Math.min(from, export.neededFrom());
         }
         return from;
     }

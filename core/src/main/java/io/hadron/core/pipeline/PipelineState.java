@@ -22,6 +22,7 @@ import io.hadron.core.pipeline.PipelineEntry.Woken;
 import io.hadron.core.rows.RowStore;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalLong;
@@ -79,6 +80,26 @@ final class PipelineState {
 
     PipelineState(Rows rows) {
         this.rows = rows;
+    }
+
+    SortedMap<ObjectId, Pipeline> pipelines() {
+        return Collections.unmodifiableSortedMap(pipelines);
+    }
+
+    long lastMs() {
+        return lastMs;
+    }
+
+    PipelineRules rules() {
+        return rules;
+    }
+
+    boolean hasWorkflows() {
+        return workflows;
+    }
+
+    long weightSinceSnapshot() {
+        return weightSinceSnapshot;
     }
 
     boolean isUsed() {
@@ -257,14 +278,14 @@ final class PipelineState {
     private void upgraded(Upgraded entry) {
         Invariant.check(isUsed(), "an upgrade before the first term");
         Invariant.check(rules == PipelineRules.FIRST, "a second upgrade");
-        raiseRules(PipelineRules.DELAYS);
+        raiseRules(PipelineRules.FIRST, PipelineRules.DELAYS);
         for (ObjectId id : pipelines.keySet()) {
             change(id, entry.atMs(), pipeline -> pipeline.instances.freeKeys(entry.dueMs()));
         }
     }
 
     private void safeguarded() {
-        raiseRules(PipelineRules.OUTCOMES);
+        raiseRules(PipelineRules.DELAYS, PipelineRules.OUTCOMES);
         for (Pipeline pipeline : pipelines.values()) {
             // Events that were scouted before have no ids and no marks.
             pipeline.waits.lacksIds = pipeline.input.receivedTo > 0;
@@ -273,13 +294,13 @@ final class PipelineState {
     }
 
     private void rowsBegun() {
-        raiseRules(PipelineRules.ROWS);
+        raiseRules(PipelineRules.OUTCOMES, PipelineRules.ROWS);
         pipelines.values().forEach(pipeline -> pipeline.triggerIds.mark());
         shelving.mark();
     }
 
-    private void raiseRules(PipelineRules next) {
-        Invariant.check(next.compareTo(rules) == 1, "the rules %s begin out of order", next);
+    private void raiseRules(PipelineRules from, PipelineRules next) {
+        Invariant.check(rules == from, "the rules %s begin out of order", next);
         rules = next;
         pipelines.values().forEach(pipeline -> pipeline.follow(next));
     }

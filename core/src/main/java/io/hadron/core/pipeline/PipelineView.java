@@ -94,7 +94,7 @@ public final class PipelineView {
     }
 
     public boolean isPaused() {
-        return pipeline.paused;
+        return pipeline.isPaused();
     }
 
     /**
@@ -102,22 +102,23 @@ public final class PipelineView {
      * them.
      */
     public boolean isFollowing() {
-        return pipeline.following != null;
+        return pipeline.following() != null;
     }
 
     /** As {@link #isPaused}, without a pause that a copy has brought. */
     public boolean isPausedHere() {
-        return pipeline.paused && (pipeline.following == null || !pipeline.following.sourcePaused);
+        return pipeline.isPaused()
+                && (pipeline.following() == null || !pipeline.following().isSourcePaused());
     }
 
     /** Tells whether a following pipeline has got a whole round. */
     public boolean hasCopy() {
-        return pipeline.following != null && pipeline.following.complete;
+        return pipeline.following() != null && pipeline.following().isComplete();
     }
 
     /** Tells whether the pipeline needs {@link PipelineInput.MergeCopy}. */
     public boolean isMerging() {
-        return pipeline.following != null && pipeline.following.merging;
+        return pipeline.following() != null && pipeline.following().isMerging();
     }
 
     /** Counts the workers that would get a task when a time limit, a delay or a back-off ends. */
@@ -125,7 +126,7 @@ public final class PipelineView {
         boolean timed =
                 waits().nextEndMs() != Flow.NEVER
                         || pipeline.instances.nextWakeMs() != Long.MAX_VALUE
-                        || pipeline.instances.running > 0;
+                        || pipeline.instances.running() > 0;
         return !timed ? 0 : crews.askingWorkers(pipeline);
     }
 
@@ -133,29 +134,29 @@ public final class PipelineView {
         List<CopyRow> rows = CopyRow.unplaced(pipeline, outputs);
         long active = 0;
         long taken = 0;
-        for (StageQueue queue : pipeline.stages.values()) {
-            active += queue.active;
+        for (StageQueue queue : pipeline.stages().values()) {
+            active += queue.active();
             taken += queue.inFlight();
         }
         Set<QualifiedName> streams = new TreeSet<>();
-        pipeline.graphs.values().forEach(graph -> streams.addAll(graph.streams()));
+        pipeline.graphs().values().forEach(graph -> streams.addAll(graph.streams()));
         rows.forEach(output -> streams.add(output.output(pipeline).stream()));
         return new CopySummary(active - taken, taken, rows.size(), streams);
     }
 
     /** Returns the heap for the copied items that are not merged. */
     public long stagedBytes() {
-        return pipeline.following == null ? 0 : pipeline.following.heapBytes;
+        return pipeline.following() == null ? 0 : pipeline.following().heapBytes();
     }
 
     /** Returns the next offset of the input to look at. */
     public long head() {
-        return pipeline.input.head;
+        return pipeline.input.head();
     }
 
     /** Returns the ranges below the head that are still to be read: the end by the first offset. */
     public SortedMap<Long, Long> undecided() {
-        return Collections.unmodifiableSortedMap(pipeline.input.undecided);
+        return Collections.unmodifiableSortedMap(pipeline.input.undecided());
     }
 
     /** Returns the next offsets of instances that are open or have unplaced outputs, ascending. */
@@ -172,9 +173,9 @@ public final class PipelineView {
 
     /** See {@link PipelineProgress#keyIds}. */
     public Map<Long, Long> keyIds() {
-        return pipeline.keyIds.isEmpty()
+        return pipeline.keyIds().isEmpty()
                 ? Map.of(0L, pipeline.id.value())
-                : Collections.unmodifiableMap(pipeline.keyIds);
+                : Collections.unmodifiableMap(pipeline.keyIds());
     }
 
     /** Returns the key of a stage, or null if the instance is unknown. */
@@ -198,7 +199,7 @@ public final class PipelineView {
      * {@code maxParallel} says, and so become rows twice.
      */
     public int startsPerTurn() {
-        return pipeline.rules.spillsInstances() ? PipelineLimits.FETCHED : Integer.MAX_VALUE;
+        return pipeline.rules().spillsInstances() ? PipelineLimits.FETCHED : Integer.MAX_VALUE;
     }
 
     /** Returns an estimate of the heap for one open instance, with its part of a snapshot. */
@@ -218,26 +219,26 @@ public final class PipelineView {
 
     /** Returns an estimate of the heap for the ended instances. */
     public long historyBytes() {
-        return pipeline.instances.historyHeapBytes;
+        return pipeline.instances.historyHeapBytes();
     }
 
     /** Returns how many ended instances fit into these bytes. */
     public int historyWithin(long bytes) {
-        long each = historyBytes() / Math.max(1, pipeline.instances.history.size());
+        long each = historyBytes() / Math.max(1, pipeline.instances.history().size());
         return (int) Math.min(Integer.MAX_VALUE, bytes / Math.max(each, instanceBytes()));
     }
 
     /** Returns the number of events that matched no trigger. */
     public long unmatched() {
-        return pipeline.unmatched;
+        return pipeline.unmatched();
     }
 
     public Counts counts() {
         InstanceTable table = pipeline.instances;
         return new Counts(
                 table.open(),
-                table.running,
-                table.parked.size() + (int) table.rows.parked.count(),
+                table.running(),
+                table.parkedCount(),
                 pipeline.counted(Pipeline.Count.STARTED),
                 pipeline.counted(Pipeline.Count.DONE),
                 pipeline.counted(Pipeline.Count.CANCELLED),
@@ -247,7 +248,7 @@ public final class PipelineView {
 
     public FlowCounts flowCounts() {
         return new FlowCounts(
-                pipeline.instances.waiting + pipeline.instances.rows.counts.in(Phase.WAITING),
+                pipeline.instances.waiting() + pipeline.instances.rows.counts.in(Phase.WAITING),
                 pipeline.counted(Pipeline.Count.COMPENSATED),
                 pipeline.counted(Pipeline.Count.DUPLICATES),
                 pipeline.counted(Pipeline.Count.UNCLAIMED));
@@ -272,22 +273,22 @@ public final class PipelineView {
 
     /** Tells whether a stage stands still because the heap has no room for its lists. */
     public boolean lacks(ListRoom room) {
-        return pipeline.stages.values().stream()
+        return pipeline.stages().values().stream()
                 .anyMatch(queue ->
-                        !queue.due.isEmpty()
+                        !queue.due().isEmpty()
                                 && queue.inFlight() == 0
                                 && !room.admits(pipeline, queue));
     }
 
     /** Returns the parked tasks of a stage that may have had their effect. */
     public int uncertain(String stage) {
-        return pipeline.rules.tracksUnknownOutcomes()
-                ? Objects.requireNonNull(pipeline.stages.get(stage)).uncertain
+        return pipeline.rules().tracksUnknownOutcomes()
+                ? Objects.requireNonNull(pipeline.stages().get(stage)).uncertain()
                 : 0;
     }
 
     public boolean holdsLists() {
-        return pipeline.resting.listBytes > 0;
+        return pipeline.resting.listBytes() > 0;
     }
 
     /** Returns the number of committed outputs that are not in their streams yet. */
@@ -296,9 +297,9 @@ public final class PipelineView {
     }
 
     private Stream<Output> unplacedOutputs() {
-        return outputs.busy.values().stream()
-                .flatMap(lane -> lane.batches.stream())
-                .flatMap(batch -> batch.outputs.stream())
+        return outputs.busy().values().stream()
+                .flatMap(lane -> lane.batches().stream())
+                .flatMap(batch -> batch.outputs().stream())
                 .filter(output -> output.ref().pipeline().equals(pipeline.id));
     }
 
@@ -309,13 +310,14 @@ public final class PipelineView {
     public List<Stage> stages() {
         SequencedSet<String> names = new LinkedHashSet<>();
         graph().spec().stages().forEach(stage -> names.add(stage.name()));
-        pipeline.stages.forEach((name, queue) -> {
-            if (queue.active + queue.parked + queue.awaiting > 0) {
-                names.add(name);
-            }
-        });
+        pipeline.stages()
+                .forEach((name, queue) -> {
+                    if (queue.active() + queue.parked() + queue.awaiting() > 0) {
+                        names.add(name);
+                    }
+                });
         return names.stream()
-                .map(name -> stage(name, Objects.requireNonNull(pipeline.stages.get(name))))
+                .map(name -> stage(name, Objects.requireNonNull(pipeline.stages().get(name))))
                 .toList();
     }
 
@@ -324,27 +326,27 @@ public final class PipelineView {
         // The runs of the oldest events, and those with the longest back-off, became ready first.
         Stream<StageRun> queued =
                 Stream.concat(
-                        queue.due.stream().limit(SCANNED),
-                        queue.later.descendingSet().stream().limit(SCANNED));
-        long oldestMs = Stream.concat(held, queued).mapToLong(run -> run.sinceMs).min().orElse(0);
-        int waiting = queue.due.size() + queue.later.size();
+                        queue.due().stream().limit(SCANNED),
+                        queue.later().descendingSet().stream().limit(SCANNED));
+        long oldestMs = Stream.concat(held, queued).mapToLong(run -> run.sinceMs()).min().orElse(0);
+        int waiting = queue.due().size() + queue.later().size();
         return new Stage(
                 name,
                 waiting,
-                queue.later.size(),
+                queue.later().size(),
                 queue.inFlight(),
-                queue.parked,
-                queue.done,
-                queue.failed,
+                queue.parked(),
+                queue.done(),
+                queue.failed(),
                 oldestMs,
                 crews.names(pipeline.id, name),
-                queue.active == 0 && isWait(name),
-                queue.awaiting,
-                queue.skipped);
+                queue.active() == 0 && isWait(name),
+                queue.awaiting(),
+                queue.skipped());
     }
 
     private boolean isWait(String name) {
-        for (Graph graph : pipeline.graphs.reversed().values()) {
+        for (Graph graph : pipeline.graphs().reversed().values()) {
             int index = graph.spec().stageIndex(name);
             if (index >= 0) {
                 return graph.stage(index).await() != null;
@@ -380,8 +382,8 @@ public final class PipelineView {
         return new InstanceOffsets(pipeline.instances, false)
                 .up(from, Long.MAX_VALUE)
                 .filter(offset -> {
-                    Instance resident = pipeline.instances.resident.get(offset);
-                    return resident == null || !resident.phase.isEnded();
+                    Instance resident = pipeline.instances.resident().get(offset);
+                    return resident == null || !resident.phase().isEnded();
                 });
     }
 
@@ -391,7 +393,7 @@ public final class PipelineView {
      */
     public List<Long> offsetsOfKey(long keyHash, int most) {
         List<Long> found = new ArrayList<>();
-        pipeline.instances.resident.values().stream()
+        pipeline.instances.resident().values().stream()
                 .filter(instance -> instance.keyHash == keyHash)
                 .limit(most)
                 .forEach(instance -> found.add(instance.offset));
@@ -408,11 +410,11 @@ public final class PipelineView {
     /** Counts the open instances by the stages that they have left. It reads no row. */
     public Map<Graph.StagesLeft, Long> stagesLeft() {
         Map<Graph.StagesLeft, Long> counts =
-                new LinkedHashMap<>(pipeline.instances.rows.counts.left);
-        for (Instance instance : pipeline.instances.resident.values()) {
-            if (!instance.phase.isEnded()) {
+                new LinkedHashMap<>(pipeline.instances.rows.counts.left());
+        for (Instance instance : pipeline.instances.resident().values()) {
+            if (!instance.phase().isEnded()) {
                 counts.merge(
-                        new Graph.StagesLeft(instance.graph, PackedInstance.stagesLeft(instance)),
+                        new Graph.StagesLeft(instance.graph(), PackedInstance.stagesLeft(instance)),
                         1L,
                         Long::sum);
             }
@@ -432,18 +434,18 @@ public final class PipelineView {
 
     /** See {@link PipelineEntry.RowsBegun}. */
     public boolean usesRows() {
-        return pipeline.rules.spillsInstances();
+        return pipeline.rules().spillsInstances();
     }
 
     /** See {@link PipelineEntry.Paced}. */
     public int mostRunning() {
-        return pipeline.mostRunning;
+        return pipeline.mostRunning();
     }
 
     /**
      * Tells whether delays are over that no entry has ended yet. New events would overtake them.
      */
     public boolean isWaking() {
-        return pipeline.waking;
+        return pipeline.isWaking();
     }
 }

@@ -22,7 +22,7 @@ public final class PipelinesView {
     /** A task that is live, with its stage as its revision declares it. */
     public record Held(Ref ref, StageSpec spec, long keyHash, boolean workflow) {
         public Held(Ref ref, StageRun run) {
-            this(ref, run.spec(), run.instance.keyHash, run.instance.flow != null);
+            this(ref, run.spec(), run.instance.keyHash, run.instance.flow() != null);
         }
     }
 
@@ -41,17 +41,17 @@ public final class PipelinesView {
 
     /** Tells whether the rules of feature level 13 apply. */
     public boolean isSafeguarded() {
-        return state.rules.isAtLeast(PipelineRules.OUTCOMES);
+        return state.rules().isAtLeast(PipelineRules.OUTCOMES);
     }
 
     /** Returns the ids of all pipelines, ascending. */
     public Set<ObjectId> ids() {
-        return Collections.unmodifiableSet(state.pipelines.keySet());
+        return Collections.unmodifiableSet(state.pipelines().keySet());
     }
 
     /** Returns a pipeline, or null if it does not exist. */
     public @Nullable PipelineView pipeline(ObjectId id) {
-        Pipeline pipeline = state.pipelines.get(id);
+        Pipeline pipeline = state.pipelines().get(id);
         return pipeline == null ? null : new PipelineView(pipeline, state.outputs, crews);
     }
 
@@ -69,7 +69,7 @@ public final class PipelinesView {
     public @Nullable Held parked(ObjectId id, long offset, String stage, int item) {
         Pipeline pipeline = state.require(id);
         StageRun run = pipeline.readTask(offset, stage, item);
-        return run == null || run.state != StageRun.State.PARKED || run.spec().await() != null
+        return run == null || run.state() != StageRun.State.PARKED || run.spec().await() != null
                 ? null
                 : new Held(pipeline.ref(run), run);
     }
@@ -80,21 +80,21 @@ public final class PipelinesView {
     }
 
     public boolean hasOutputs() {
-        return !state.outputs.busy.isEmpty();
+        return !state.outputs.busy().isEmpty();
     }
 
     /** Returns the lanes that have batches to send. */
     public List<OutputLane> lanes() {
-        return List.copyOf(state.outputs.busy.values());
+        return List.copyOf(state.outputs.busy().values());
     }
 
     /** Tells whether all outputs of a stage are in their streams. */
     public boolean isPlaced(Ref ref, List<TargetPartition> targets) {
         for (TargetPartition target : targets) {
-            OutputLane lane = state.outputs.busy.get(target);
+            OutputLane lane = state.outputs.busy().get(target);
             if (lane != null
-                    && lane.batches.stream()
-                            .flatMap(batch -> batch.outputs.stream())
+                    && lane.batches().stream()
+                            .flatMap(batch -> batch.outputs().stream())
                             .anyMatch(output -> output.ref().equals(ref))) {
                 return false;
             }
@@ -109,12 +109,12 @@ public final class PipelinesView {
     public List<PayloadMove> toMove(long slackBytes, int most) {
         long below = state.payloads.moveBelow(slackBytes);
         List<PayloadMove> moves = new ArrayList<>();
-        for (Pipeline pipeline : below == 0 ? List.<Pipeline>of() : state.pipelines.values()) {
+        for (Pipeline pipeline : below == 0 ? List.<Pipeline>of() : state.pipelines().values()) {
             addRows(pipeline, below, most, moves);
-            for (Instance instance : pipeline.instances.resident.values()) {
+            for (Instance instance : pipeline.instances.resident().values()) {
                 // The event is the oldest payload of an instance.
-                if (instance.root.logOffset() >= 0
-                        && instance.root.span.position < below
+                if (instance.root().logOffset() >= 0
+                        && instance.root().logPosition() < below
                         && moves.size() < most) {
                     moves.add(new PayloadMove(pipeline.id, instance.offset, instance.blobs()));
                 }
@@ -160,7 +160,7 @@ public final class PipelinesView {
     /** Returns the sum of {@link PipelineView#rows}. */
     public long rows() {
         long count = 0;
-        for (Pipeline pipeline : state.pipelines.values()) {
+        for (Pipeline pipeline : state.pipelines().values()) {
             count += pipeline.instances.rows.size();
         }
         return count;
@@ -169,7 +169,7 @@ public final class PipelinesView {
     /** Returns the sum of {@link PipelineView#rowBytes}. */
     public long rowBytes() {
         long bytes = 0;
-        for (Pipeline pipeline : state.pipelines.values()) {
+        for (Pipeline pipeline : state.pipelines().values()) {
             bytes += pipeline.instances.rows.diskBytes();
         }
         return bytes;

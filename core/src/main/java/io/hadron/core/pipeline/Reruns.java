@@ -34,7 +34,7 @@ record Reruns(Instance instance, Graph graph) {
         String first = null;
         for (int each : graph.flow.order.reversed()) {
             StageRun run = instance.stageRun(each);
-            if (needed.get(each) && each != stage && run != null && run.state.isBroken()) {
+            if (needed.get(each) && each != stage && run != null && run.state().isBroken()) {
                 first = run.spec().name();
             }
             if (needed.get(each) && graph.flow.node(each).named().isEmpty()) {
@@ -54,10 +54,10 @@ record Reruns(Instance instance, Graph graph) {
         for (int each = 0; each < graph.size(); each++) {
             StageRun run = instance.stageRun(each);
             if (run != null
-                    && anew.get(run.stage)
-                    && recovering.get(run.stage)
+                    && anew.get(run.stage())
+                    && recovering.get(run.stage())
                     && run.has(StageRun.State.DONE)) {
-                for (FlowGraph.Source need : graph.flow.node(run.stage).sources()) {
+                for (FlowGraph.Source need : graph.flow.node(run.stage()).sources()) {
                     if (!anew.get(need.stage()) && isWork(need)) {
                         return run.spec().name()
                                 + " may have undone "
@@ -74,6 +74,6 @@ record Reruns(Instance instance, Graph graph) {
         return run != null
                 && run.gives(source.output())
                 && run.spec().await() == null
-                && !graph.flow.recovering.get(run.stage);
+                && !graph.flow.recovering.get(run.stage());
     }
 }

@@ -15,8 +15,8 @@ record Resolutions(PipelineState state, OpenRecord record, MachineClock clock) {
         if (instance == null) {
             return PipelineStep.refused(PipelineOutcome.Refusal.UNKNOWN_INSTANCE);
         }
-        int stage = instance.graph.spec().stageIndex(input.stage());
-        if (stage < 0 || instance.truncated) {
+        int stage = instance.graph().spec().stageIndex(input.stage());
+        if (stage < 0 || instance.isTruncated()) {
             return PipelineStep.refused(
                     stage < 0
                             ? PipelineOutcome.Refusal.UNKNOWN_STAGE
@@ -42,7 +42,7 @@ record Resolutions(PipelineState state, OpenRecord record, MachineClock clock) {
             }
             case Resolution.Done done ->
                     record.decide(
-                            instance.flow != null
+                            instance.flow() != null
                                     ? new PipelineEntry.Produced(
                                             ref, now, 0, done.absent(), done.pieces())
                                     : new PipelineEntry.Completed(ref, now, 0, outs(done)),
@@ -60,16 +60,16 @@ record Resolutions(PipelineState state, OpenRecord record, MachineClock clock) {
 
     private static @Nullable String misfit(
             Instance instance, int stage, int item, @Nullable StageRun run) {
-        if (instance.graph.stage(stage).await() != null) {
+        if (instance.graph().stage(stage).await() != null) {
             return "is a wait; send its event, and retry it if it is parked";
         }
-        if ((instance.graph.stage(stage).each() != null) != (item >= 0)) {
+        if ((instance.graph().stage(stage).each() != null) != (item >= 0)) {
             return item < 0 ? "has a task for each item; name one by its index" : "has no items";
         }
-        if (run == null || run.state != State.PARKED) {
+        if (run == null || run.state() != State.PARKED) {
             return item < 0 ? "is not parked" : "has no parked item " + item;
         }
-        return instance.before >= 0 || instance.timeMs > 0
+        return instance.before() >= 0 || instance.timeMs() > 0
                 ? "has not had its turn yet; retry it"
                 : null;
     }

@@ -20,7 +20,7 @@ final class Resting {
 
     private final TreeSet<Instance> timers =
             new TreeSet<>(
-                    Comparator.<Instance>comparingLong(instance -> instance.flow().wakeMs)
+                    Comparator.<Instance>comparingLong(instance -> instance.requireFlow().wakeMs)
                             .thenComparing(Instance.BY_OFFSET));
 
     private final InstanceTable instances;
@@ -30,6 +30,10 @@ final class Resting {
     Resting(InstanceTable instances, KeyIndex keys) {
         this.keys = keys;
         this.instances = instances;
+    }
+
+    long listBytes() {
+        return listBytes;
     }
 
     void open(Instance instance) {
@@ -55,7 +59,7 @@ final class Resting {
         RowKey own =
                 timers.isEmpty()
                         ? new RowKey(Flow.NEVER, 0, Long.MAX_VALUE)
-                        : new RowKey(timers.first().flow().wakeMs, 0, timers.first().offset);
+                        : new RowKey(timers.first().requireFlow().wakeMs, 0, timers.first().offset);
         RowTable stored = instances.rows.timers;
         return stored.isEmpty() || own.isBelow(stored.first()) ? own : stored.first();
     }
@@ -81,7 +85,7 @@ final class Resting {
     }
 
     private void derive(Instance instance) {
-        Flow flow = instance.flow();
+        Flow flow = instance.requireFlow();
         for (StageRun run : instance.runs) {
             if (run instanceof EachRun each && each.state != State.DONE) {
                 each.sum();
@@ -130,12 +134,12 @@ final class Resting {
     }
 
     private static long wakeMs(Instance instance) {
-        Mailbox mailbox = instance.flow().mailbox;
+        Mailbox mailbox = instance.requireFlow().mailbox;
         long next = mailbox == null || instance.phase.isEnded() ? Flow.NEVER : mailbox.cancelAtMs;
         for (StageRun run : instance.runs) {
             if (run != null && run.state == State.WAITING) {
                 next = run.dueMs == 0 ? next : Math.min(next, run.dueMs);
-                for (Mailbox.Mail mail : instance.flow().mail()) {
+                for (Mailbox.Mail mail : instance.requireFlow().mail()) {
                     if (mail.isFreeFor(instance.graph.flow.bit(run.stage))) {
                         next = Math.min(next, mail.dueMs);
                     }
@@ -155,7 +159,7 @@ final class Resting {
         for (int stage : graph.waits) {
             open |= left.get(stage) ? graph.bit(stage) : 0;
         }
-        Mailbox mailbox = instance.flow().mailbox;
+        Mailbox mailbox = instance.requireFlow().mailbox;
         int wants = open;
         for (int stage : graph.waits) {
             if (mailbox != null && mailbox.covers(graph.bit(stage), open)) {
@@ -185,7 +189,9 @@ final class Resting {
     }
 
     private static int unpackedBytes(Instance instance) {
-        int bytes = instance.graph.sizes.running() + FlowSizes.MAIL * instance.flow().mail().size();
+        int bytes =
+                instance.graph.sizes.running()
+                        + FlowSizes.MAIL * instance.requireFlow().mail().size();
         for (Note note : instance.notes) {
             bytes += note.heapBytes();
         }

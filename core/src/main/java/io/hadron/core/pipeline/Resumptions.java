@@ -17,7 +17,7 @@ record Resumptions(
 
     /** Keeps the attempts that were running under the previous leader for their workers. */
     void inherit(Pipeline pipeline) {
-        if (pipeline.following != null) {
+        if (pipeline.following() != null) {
             return;
         }
         Worker nobody = new Worker(state, new Crew(pipeline, ""), "", 0);
@@ -27,7 +27,9 @@ record Resumptions(
             run.setLease(offer);
             offer.deadlineMs =
                     Math.max(
-                            run.dueMs + run.spec().timeout().toMillis() + 1_000L * run.extraSeconds,
+                            run.dueMs()
+                                    + run.spec().timeout().toMillis()
+                                    + 1_000L * run.extraSeconds(),
                             graceEndMs(run));
             // A stage that must not run twice has one attempt, so its worker gets more time to
             // return.
@@ -48,33 +50,33 @@ record Resumptions(
 
     PipelineStep resume(PipelineInput.Resume input) {
         Worker worker = input.worker();
-        Pipeline pipeline = state.pipelines.get(worker.pipeline());
+        Pipeline pipeline = state.pipelines().get(worker.pipeline());
         StageRun run =
                 pipeline == null
-                                || pipeline.following != null
-                                || !state.rules.attemptsOutliveWorkers()
+                                || pipeline.following() != null
+                                || !state.rules().attemptsOutliveWorkers()
                         ? null
                         : pipeline.readTask(input.offset(), worker.stage(), input.item());
         if (run == null
-                || run.number != input.run()
-                || (run.state != State.DONE && run.sinceMs != input.round())
+                || run.number() != input.run()
+                || (run.state() != State.DONE && run.sinceMs() != input.round())
                 || run.is(Mark.RESOLVED)
                 || input.attempt() < 1) {
             return PipelineStep.STALE;
         }
-        if (run.state == State.READY) {
+        if (run.state() == State.READY) {
             return resumeUncounted(input, run);
         }
-        if (run.attempts != input.attempt()) {
+        if (run.attempts() != input.attempt()) {
             return PipelineStep.STALE;
         }
-        if (run.state == State.DONE || run.is(Mark.REJECTED)) {
-            return PipelineStep.of(new PipelineOutcome.Applied(run.state != State.DONE));
+        if (run.state() == State.DONE || run.is(Mark.REJECTED)) {
+            return PipelineStep.of(new PipelineOutcome.Applied(run.state() != State.DONE));
         }
-        if (run.state == State.TAKEN) {
+        if (run.state() == State.TAKEN) {
             return move(input, Objects.requireNonNull(Offer.of(run)));
         }
-        return run.state == State.PARKED
+        return run.state() == State.PARKED
                         && run.awaitsResult()
                         && input.purpose() == PipelineInput.Purpose.RESULT
                 ? reopen(worker, worker.crew.pipeline.ref(run))
@@ -84,9 +86,9 @@ record Resumptions(
     /** The log lacks the take of the attempt, or the leader has stopped waiting for its worker. */
     private PipelineStep resumeUncounted(PipelineInput.Resume input, StageRun run) {
         Worker worker = input.worker();
-        if (run.attempts + 1 != input.attempt()
+        if (run.attempts() + 1 != input.attempt()
                 || input.purpose() == PipelineInput.Purpose.RETURN
-                || (!run.mayBeAtWorker() && (worker.pulls() || run.attempts > 0))) {
+                || (!run.mayBeAtWorker() && (worker.pulls() || run.attempts() > 0))) {
             return PipelineStep.STALE;
         }
         worker.crew.pipeline.queue(run).unqueue(run);
@@ -137,9 +139,9 @@ record Resumptions(
         return PipelineStep.of(
                 new PipelineOutcome.Resumed(
                         offer.token,
-                        run.instance.graph,
-                        run.stage,
-                        run.instance.cancels(run.stage),
+                        run.instance.graph(),
+                        run.stage(),
+                        run.instance.cancels(run.stage()),
                         Math.max(0, offer.deadlineMs - clock.nowMs())));
     }
 }

@@ -5,6 +5,7 @@ import io.hadron.core.machine.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -20,6 +21,14 @@ final class RowCounts {
     long bytes;
 
     private final long[] phases = new long[Stored.PHASES.size()];
+
+    Map<Graph.StagesLeft, Long> left() {
+        return Collections.unmodifiableMap(left);
+    }
+
+    long bytes() {
+        return bytes;
+    }
 
     int in(Phase phase) {
         return (int) phases[Stored.PHASES.indexOf(phase)];

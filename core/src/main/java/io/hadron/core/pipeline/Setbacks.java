@@ -67,7 +67,7 @@ record Setbacks(Pipeline pipeline, OutputLanes outputs) {
                         .findFirst()
                         .orElse(null);
         if (held == null
-                || instance.flow().cancelling
+                || instance.requireFlow().cancelling
                 || new Debts(instance, outlook).holdLetter()) {
             return false;
         }

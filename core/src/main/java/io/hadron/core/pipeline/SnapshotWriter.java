@@ -230,7 +230,7 @@ final class SnapshotWriter {
         }
         if (instance.flow != null) {
             Instance unpacked = PackedInstance.readable(instance);
-            flows.flow(unpacked.flow());
+            flows.flow(unpacked.requireFlow());
             flows.progress(unpacked);
         } else {
             writeProgress(instance);

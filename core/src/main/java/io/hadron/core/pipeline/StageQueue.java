@@ -1,6 +1,8 @@
 package io.hadron.core.pipeline;
 
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -28,6 +30,42 @@ final class StageQueue {
 
     /** Active and parked runs outside workflows. The heap of their instances lacks them. */
     int plainRuns;
+
+    NavigableSet<StageRun> due() {
+        return Collections.unmodifiableNavigableSet(due);
+    }
+
+    NavigableSet<StageRun> later() {
+        return Collections.unmodifiableNavigableSet(later);
+    }
+
+    int active() {
+        return active;
+    }
+
+    int parked() {
+        return parked;
+    }
+
+    long done() {
+        return done;
+    }
+
+    long failed() {
+        return failed;
+    }
+
+    int awaiting() {
+        return awaiting;
+    }
+
+    long skipped() {
+        return skipped;
+    }
+
+    int uncertain() {
+        return uncertain;
+    }
 
     private static int byEvent(StageRun a, StageRun b) {
         int order = Long.compare(a.instance.offset, b.instance.offset);

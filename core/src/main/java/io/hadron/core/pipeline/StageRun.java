@@ -93,6 +93,22 @@ sealed class StageRun permits EachRun {
         int partition;
         long offset = ON_ITS_WAY;
         @Nullable Blob kept;
+
+        int output() {
+            return output;
+        }
+
+        int partition() {
+            return partition;
+        }
+
+        long offset() {
+            return offset;
+        }
+
+        @Nullable Blob kept() {
+            return kept;
+        }
     }
 
     StageRun(Instance instance, int stage, long sinceMs) {
@@ -100,6 +116,50 @@ sealed class StageRun permits EachRun {
         this.stage = stage;
         this.sinceMs = sinceMs;
         this.number = instance.run;
+    }
+
+    int stage() {
+        return stage;
+    }
+
+    short item() {
+        return item;
+    }
+
+    State state() {
+        return state;
+    }
+
+    int attempts() {
+        return attempts;
+    }
+
+    int extraSeconds() {
+        return extraSeconds;
+    }
+
+    int number() {
+        return number;
+    }
+
+    long sinceMs() {
+        return sinceMs;
+    }
+
+    long dueMs() {
+        return dueMs;
+    }
+
+    String worker() {
+        return worker;
+    }
+
+    @Nullable Lease lease() {
+        return lease;
+    }
+
+    boolean wasOffered() {
+        return offeredBefore;
     }
 
     /** Notes the leader's offer, or its end. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Describes the stages of an unpacked instance. */
 record StageViews(Instance instance, Outlook outlook) {
     Stage stage(int index) {
-        StageSpec spec = instance.graph.stage(index);
+        StageSpec spec = instance.graph().stage(index);
         StageRun run = instance.stageRun(index);
         StageState state =
                 switch (outlook.of(index)) {
@@ -44,7 +44,7 @@ record StageViews(Instance instance, Outlook outlook) {
         // The first item in the state of the stage stands for all.
         StageRun task =
                 run.tasks().stream()
-                        .filter(item -> item.state == run.state)
+                        .filter(item -> item.state() == run.state())
                         .findFirst()
                         .orElse(run);
         InstanceView.Items items =
@@ -57,9 +57,9 @@ record StageViews(Instance instance, Outlook outlook) {
         return new Stage(
                 spec.name(),
                 state,
-                task.attempts,
-                task.isActive() || task.state == State.WAITING ? task.dueMs : 0,
-                task.worker,
+                task.attempts(),
+                task.isActive() || task.state() == State.WAITING ? task.dueMs() : 0,
+                task.worker(),
                 List.of(),
                 places(run),
                 outlook.detail(index),
@@ -72,10 +72,10 @@ record StageViews(Instance instance, Outlook outlook) {
         return Stream.ofNullable(run)
                 .flatMap(begun -> begun.tasks().stream())
                 .min(
-                        Comparator.comparing((StageRun task) -> task.state != State.PARKED)
+                        Comparator.comparing((StageRun task) -> task.state() != State.PARKED)
                                 .thenComparing(task -> !task.isUncertain()))
-                .map(task -> new InstanceView.Work(task.number, task.item, task.isUncertain()))
-                .orElse(new InstanceView.Work(instance.run, PipelineEntry.Ref.NO_ITEM, false));
+                .map(task -> new InstanceView.Work(task.number(), task.item(), task.isUncertain()))
+                .orElse(new InstanceView.Work(instance.run(), PipelineEntry.Ref.NO_ITEM, false));
     }
 
     static List<InstanceView.Value> values(Instance instance, int stage, int output) {
@@ -89,7 +89,8 @@ record StageViews(Instance instance, Outlook outlook) {
                     .toList();
         }
         return run.records(output).stream()
-                .map(result -> new InstanceView.Value(result.partition, result.offset, result.kept))
+                .map(result ->
+                        new InstanceView.Value(result.partition(), result.offset(), result.kept()))
                 .toList();
     }
 
@@ -104,8 +105,8 @@ record StageViews(Instance instance, Outlook outlook) {
                         new Place(
                                 output.name(),
                                 output.stream(),
-                                sent ? records.getFirst().partition : 0,
-                                sent ? records.getFirst().offset : StageRun.Result.UNKNOWN,
+                                sent ? records.getFirst().partition() : 0,
+                                sent ? records.getFirst().offset() : StageRun.Result.UNKNOWN,
                                 run.spec().givesList(i)
                                         ? OptionalInt.of(records.size())
                                         : OptionalInt.empty()));
@@ -116,7 +117,7 @@ record StageViews(Instance instance, Outlook outlook) {
 
     private List<String> waitsFor(StageSpec spec) {
         Predicate<String> open =
-                name -> !outlook.of(instance.graph.spec().stageIndex(name)).isEnded();
+                name -> !outlook.of(instance.graph().spec().stageIndex(name)).isEnded();
         return Stream.concat(
                         Stream.concat(spec.onFailure().stream(), spec.after().stream())
                                 .filter(open),

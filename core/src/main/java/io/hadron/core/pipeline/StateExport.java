@@ -50,6 +50,10 @@ public final class StateExport {
         pages.add(CopyItem.Kind.BEGIN, 0, CopyItem.NO_BYTES);
     }
 
+    long neededFrom() {
+        return neededFrom;
+    }
+
     /** Takes the next page. The log keeps its payloads until {@link #pageRead}. */
     public PageQueue.Draft read(int bodyBytes) {
         keepLog();
@@ -89,8 +93,8 @@ public final class StateExport {
             pages.add(CopyItem.Kind.GONE, next.getKey(), CopyItem.NO_BYTES);
             return true;
         }
-        if (sentGraphs.add(instance.graph.copyKey())) {
-            pages.add(CopyItem.Kind.GRAPH, 0, CopyItem.encode(instance.graph::write));
+        if (sentGraphs.add(instance.graph().copyKey())) {
+            pages.add(CopyItem.Kind.GRAPH, 0, CopyItem.encode(instance.graph()::write));
         }
         CopyRow row = CopyRow.of(instance);
         boolean known = next.getValue();
@@ -98,7 +102,7 @@ public final class StateExport {
                 known ? CopyItem.Kind.UPDATE : CopyItem.Kind.INSTANCE,
                 instance.offset,
                 row.bytes());
-        row.blobs.subList(known ? 1 : 0, row.blobs.size()).forEach(pages::add);
+        row.blobs().subList(known ? 1 : 0, row.blobs().size()).forEach(pages::add);
         return true;
     }
 
@@ -108,7 +112,7 @@ public final class StateExport {
      */
     public boolean canFreeze(long mostBytes) {
         InstanceRows rows = pipeline.instances.rows;
-        long each = FROZEN_BYTES + rows.counts.bytes / Math.max(1, rows.size());
+        long each = FROZEN_BYTES + rows.counts.bytes() / Math.max(1, rows.size());
         return unsent.count() + pages.size() <= MOST_FROZEN
                 && each * Math.min(unsent.count(), rows.size()) <= mostBytes;
     }
@@ -145,7 +149,7 @@ public final class StateExport {
     private void queueEnd(List<CopyRow> outputs) {
         for (CopyRow output : outputs) {
             pages.add(CopyItem.Kind.OUTPUT, 0, output.bytes());
-            output.blobs.forEach(pages::add);
+            output.blobs().forEach(pages::add);
         }
         ByteBuffer kept =
                 CopyItem.encode(

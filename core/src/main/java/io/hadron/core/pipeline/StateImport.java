@@ -172,7 +172,7 @@ public final class StateImport {
             case INSTANCE, UPDATE -> {
                 CopyRow row = new CopyRow(next.bytes());
                 Instance _ = row.instance(next.key(), graphs);
-                expected.addAll(row.blobs);
+                expected.addAll(row.blobs());
                 if (next.kind() == CopyItem.Kind.UPDATE) {
                     Blob root = following().root(next.key());
                     require(
@@ -267,7 +267,7 @@ public final class StateImport {
     }
 
     private Following following() {
-        return Objects.requireNonNull(pipeline.following);
+        return Objects.requireNonNull(pipeline.following());
     }
 
     private static void require(boolean condition, String problem) {

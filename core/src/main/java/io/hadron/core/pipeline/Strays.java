@@ -4,7 +4,9 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.TypePattern;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,6 +43,22 @@ final class Strays {
         this.offers = new EventOffers(input);
     }
 
+    SortedMap<Integer, OfferPosition> sources() {
+        return Collections.unmodifiableSortedMap(sources);
+    }
+
+    SortedMap<Stray.Kind, Stray> noted() {
+        return Collections.unmodifiableSortedMap(noted);
+    }
+
+    Map<String, TypePattern> formerTypes() {
+        return Collections.unmodifiableMap(formerTypes);
+    }
+
+    long forwarded() {
+        return forwarded;
+    }
+
     void apply(EventEntry entry) {
         switch (entry) {
             case EventEntry.Forwarded e -> {
@@ -50,7 +68,8 @@ final class Strays {
             }
             case EventEntry.Withdrawn e -> withdrawn(e);
             case EventEntry.WithdrawalDue e ->
-                    pipeline.instance(e.offset()).flow().openMailbox().cancelAtMs = Flow.NEVER;
+                    pipeline.instance(e.offset()).requireFlow().openMailbox().cancelAtMs =
+                            Flow.NEVER;
             case EventEntry.Offered e -> offers.add(e);
             case EventEntry.Claimed e ->
                     e.offsets()
@@ -75,7 +94,7 @@ final class Strays {
 
     private void withdrawn(EventEntry.Withdrawn entry) {
         Instance instance = pipeline.instance(entry.offset());
-        Mailbox mailbox = instance.flow().openMailbox();
+        Mailbox mailbox = instance.requireFlow().openMailbox();
         mailbox.remember(entry.mark());
         if (entry.dueMs() > 0) {
             mailbox.cancelAtMs = Math.min(mailbox.cancelAtMs, entry.dueMs());

@@ -14,7 +14,7 @@ public final class StraysView {
 
     StraysView(Pipeline pipeline) {
         this.pipeline = pipeline;
-        this.offers = pipeline.strays.offers;
+        this.offers = pipeline.strays().offers;
     }
 
     /**
@@ -27,14 +27,14 @@ public final class StraysView {
 
     /** Tells whether a record is offered, given that it has a key and an awaited type. */
     public boolean isOffered(long offset) {
-        return offers.listed.containsKey(offset)
+        return offers.listed().containsKey(offset)
                 || (offers.next(offset) == offset && !offers.isMarked(offset));
     }
 
     /** Tells whether an offered event has certainly found no instance so far. */
     public boolean isUnclaimed(long offset) {
-        EventOffers.Listed event = offers.listed.get(offset);
-        return event == null ? offset >= offers.blurredTo : !event.claimed();
+        EventOffers.Listed event = offers.listed().get(offset);
+        return event == null ? offset >= offers.blurredTo() : !event.claimed();
     }
 
     /**
@@ -43,13 +43,13 @@ public final class StraysView {
      * @param unlistedMs the time for an event that has no stored one
      */
     public long keptUntilMs(long offset, long unlistedMs) {
-        EventOffers.Listed event = offers.listed.get(offset);
+        EventOffers.Listed event = offers.listed().get(offset);
         return event != null ? event.untilMs() : isUnclaimed(offset) ? unlistedMs : 0;
     }
 
     /** Counts the offers below an offset that have found no instance. An overflow counts as one. */
     public long unclaimedBelow(long end) {
-        Collection<EventOffers.Listed> listed = offers.listed.headMap(end).values();
+        Collection<EventOffers.Listed> listed = offers.listed().headMap(end).values();
         return listed.isEmpty() && offers.next(0) < end
                 ? 1
                 : listed.stream().filter(event -> !event.claimed()).count();
@@ -64,37 +64,41 @@ public final class StraysView {
     }
 
     public boolean keepsAny() {
-        return !offers.keptKeys.isEmpty();
+        return !offers.keptKeys().isEmpty();
     }
 
     /** Tells whether an event of this partition is kept for a later trigger of a key. */
     public boolean keeps(long keyHash) {
-        return offers.keptKeys.containsKey(keyHash);
+        return offers.keptKeys().containsKey(keyHash);
     }
 
     /** Returns the number of offers, without those beyond the limit of the list. */
     public int offered() {
-        return offers.listed.size();
+        return offers.listed().size();
     }
 
     /** Returns the number of offered events that instances of this partition have taken. */
     public long forwarded() {
-        return pipeline.strays.forwarded;
+        return pipeline.strays().forwarded();
     }
 
     public SortedMap<Integer, OfferPosition> sources() {
-        return Collections.unmodifiableSortedMap(pipeline.strays.sources);
+        return Collections.unmodifiableSortedMap(pipeline.strays().sources());
     }
 
     public SeenInput sight(int source) {
-        return pipeline.strays.history.sights.getOrDefault(
-                source,
-                new SeenInput(sources().getOrDefault(source, OfferPosition.START).passed(), 0));
+        return pipeline.strays()
+                .history
+                .sights()
+                .getOrDefault(
+                        source,
+                        new SeenInput(
+                                sources().getOrDefault(source, OfferPosition.START).passed(), 0));
     }
 
     /** Tells whether an instance has taken an event of a source above the passed offers. */
     public boolean hasTaken(int source, long offset) {
-        return pipeline.strays.history.hasTaken(source, offset);
+        return pipeline.strays().history.hasTaken(source, offset);
     }
 
     /**
@@ -102,21 +106,22 @@ public final class StraysView {
      * lost entries. The result maps an offset to the next such one, or to {@link Long#MAX_VALUE}.
      */
     public LongUnaryOperator handedTo(int taker, long from) {
-        return pipeline.strays.history.handedTo(taker, from);
+        return pipeline.strays().history.handedTo(taker, from);
     }
 
     /** Returns one item for each kind that has occurred. */
     public List<Stray> noted() {
-        return List.copyOf(pipeline.strays.noted.values());
+        return List.copyOf(pipeline.strays().noted().values());
     }
 
     public boolean hasFormerTypes() {
-        return !pipeline.strays.formerTypes.isEmpty();
+        return !pipeline.strays().formerTypes().isEmpty();
     }
 
     /** Tells whether an earlier revision has waited for a type. */
     public boolean wasAwaited(String type) {
-        return pipeline.strays.formerTypes.values().stream().anyMatch(each -> each.matches(type));
+        return pipeline.strays().formerTypes().values().stream()
+                .anyMatch(each -> each.matches(type));
     }
 
     /** Tells whether an instance would put the event into its mailbox. */
@@ -147,9 +152,9 @@ public final class StraysView {
     public boolean hasGuests(int partition, int partitions) {
         return pipeline.triggerIds.hasGuests(partition, partitions)
                 || pipeline.instances.rows.counts.keys.mayHaveGuests(partition, partitions)
-                || pipeline.instances.resident.values().stream()
+                || pipeline.instances.resident().values().stream()
                         .anyMatch(instance ->
-                                !instance.phase.isEnded()
+                                !instance.phase().isEnded()
                                         && instance.keyHash != InputEvent.NO_KEY
                                         && InputEvent.partition(instance.keyHash, partitions)
                                                 != partition);

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 record TaskKeys(Pipeline pipeline, Crews crews) {
     /** Returns the key that a stage has, or would get now. */
     StageKey of(Instance instance, String stage) {
-        EventIdentity event = instance.identity;
+        EventIdentity event = instance.identity();
         if (event == null) {
-            Map.Entry<Long, Long> restored = pipeline.keyIds.floorEntry(instance.offset);
+            Map.Entry<Long, Long> restored = pipeline.keyIds().floorEntry(instance.offset);
             long id = restored == null ? pipeline.id.value() : restored.getValue();
             return new StageKey(pipeline.name, id, instance.offset, null, stage, false);
         }
@@ -59,9 +59,9 @@ record TaskKeys(Pipeline pipeline, Crews crews) {
         for (Crew crew : crews.all()) {
             StageQueue queue = crew.pipeline.equals(pipeline) ? crew.queue() : null;
             if (queue != null
-                    && !queue.due.isEmpty()
+                    && !queue.due().isEmpty()
                     && crew.workers.stream()
-                            .noneMatch(worker -> suits(worker, queue.due.first()))) {
+                            .noneMatch(worker -> suits(worker, queue.due().first()))) {
                 return crew.stage;
             }
         }
@@ -69,7 +69,7 @@ record TaskKeys(Pipeline pipeline, Crews crews) {
     }
 
     private static boolean hasWork(Instance instance) {
-        return instance.identity != null && instance.identity.work() != null;
+        return instance.identity() != null && instance.identity().work() != null;
     }
 
     private boolean byWork(Instance instance, String stage) {

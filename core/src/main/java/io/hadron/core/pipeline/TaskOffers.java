@@ -67,8 +67,8 @@ final class TaskOffers {
         Worker worker;
         while (count < most
                 && unserved < crew.workers.size()
-                && !queue.due.isEmpty()
-                && !state.outputs.holdsBack(queue.due.first().spec())
+                && !queue.due().isEmpty()
+                && !state.outputs.holdsBack(queue.due().first().spec())
                 && lists.admits(crew.pipeline, queue)
                 && (worker = crew.next()) != null) {
             StageRun run = firstFor(worker, queue);
@@ -85,10 +85,10 @@ final class TaskOffers {
     }
 
     private @Nullable StageRun firstFor(Worker worker, StageQueue queue) {
-        if (keys(worker).suits(worker, queue.due.first())) {
-            return queue.due.first();
+        if (keys(worker).suits(worker, queue.due().first())) {
+            return queue.due().first();
         }
-        return queue.due.stream()
+        return queue.due().stream()
                 .limit(PASSED_TASKS)
                 .filter(run -> keys(worker).suits(worker, run))
                 .findFirst()
@@ -101,8 +101,9 @@ final class TaskOffers {
 
     private Task offerTo(Worker worker, StageRun run, long now) {
         Instance instance = run.instance;
-        List<Blob> inputs = instance.flow == null ? instance.inputs(run.stage) : new ArrayList<>();
-        FlowInputs.Detail detail = instance.flow == null ? null : FlowInputs.collect(run, inputs);
+        List<Blob> inputs =
+                instance.flow() == null ? instance.inputs(run.stage()) : new ArrayList<>();
+        FlowInputs.Detail detail = instance.flow() == null ? null : FlowInputs.collect(run, inputs);
         long bytes = 0;
         for (Blob input : inputs) {
             bytes += input.size();
@@ -112,13 +113,14 @@ final class TaskOffers {
         run.setLease(offer);
         worker.hold(offer);
         worker.crew.untaken.add(offer);
-        boolean confirm = run.attempts > 0 || run.offeredBefore || run.mayBeAtWorker();
+        boolean confirm = run.attempts() > 0 || run.wasOffered() || run.mayBeAtWorker();
         boolean watched =
-                state.rules.tracksUnknownOutcomes()
-                        && (run.spec().parksUnknown() || !instance.graph.flow.recovering.isEmpty())
-                        && !instance.graph.flow.recovering.get(run.stage);
+                state.rules().tracksUnknownOutcomes()
+                        && (run.spec().parksUnknown()
+                                || !instance.graph().flow.recovering.isEmpty())
+                        && !instance.graph().flow.recovering.get(run.stage());
         confirm |= watched && worker.pulls();
-        offer.unlogged = !state.rules.tracksUnknownOutcomes() || (!confirm && !watched);
+        offer.unlogged = !state.rules().tracksUnknownOutcomes() || (!confirm && !watched);
         if (watched && !confirm) {
             // The entry shares the record of the start or the result that made room for the task.
             record.decide(new PipelineEntry.Marked(offer.ref(), now, PipelineEntry.Fact.LENT));
@@ -129,13 +131,13 @@ final class TaskOffers {
                 worker,
                 offer.token,
                 instance.offset,
-                instance.run,
-                run.sinceMs,
-                run.attempts + 1,
+                instance.run(),
+                run.sinceMs(),
+                run.attempts() + 1,
                 confirm,
                 instance.keyHash,
-                instance.graph,
-                run.stage,
+                instance.graph(),
+                run.stage(),
                 inputs,
                 detail,
                 keys(worker).fix(run, record),
@@ -148,7 +150,7 @@ final class TaskOffers {
      * its time limit, so that busy workers cannot pass it back and forth.
      */
     private void steal(Crew crew, StageQueue queue, long now, List<Task> tasks) {
-        if (crew.workers.size() < 2 || !queue.due.isEmpty()) {
+        if (crew.workers.size() < 2 || !queue.due().isEmpty()) {
             return;
         }
         List<Worker> idle = new ArrayList<>();
@@ -195,7 +197,7 @@ final class TaskOffers {
     }
 
     void endBackOffs(ObjectId pipeline, long untilMs) {
-        state.require(pipeline).stages.values().forEach(queue -> queue.promote(untilMs));
+        state.require(pipeline).stages().values().forEach(queue -> queue.promote(untilMs));
     }
 
     /** Returns the machine's next time at which {@link #offer} has something to do. */
@@ -203,8 +205,8 @@ final class TaskOffers {
         long next = Long.MAX_VALUE;
         for (Crew crew : crews.all()) {
             StageQueue queue = crew.queue();
-            if (queue != null && !queue.later.isEmpty()) {
-                next = Math.min(next, queue.later.first().dueMs);
+            if (queue != null && !queue.later().isEmpty()) {
+                next = Math.min(next, queue.later().first().dueMs());
             }
             if (queue != null && crew.workers.size() > 1 && !crew.untaken.isEmpty()) {
                 next = Math.min(next, (clock.nowMs() / STEAL_CHECK_MS + 1) * STEAL_CHECK_MS);

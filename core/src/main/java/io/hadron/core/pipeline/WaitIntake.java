@@ -14,10 +14,10 @@ record WaitIntake(
      * from it.
      */
     void followClock() {
-        if (state.workflows) {
+        if (state.hasWorkflows()) {
             long aheadMs = wallMs() - clock.nowMs();
-            for (Pipeline pipeline : state.pipelines.values()) {
-                if (pipeline.waits.wallAheadMs != aheadMs) {
+            for (Pipeline pipeline : state.pipelines().values()) {
+                if (pipeline.waits.wallAheadMs() != aheadMs) {
                     record.decideLazily(new PipelineEntry.ClockSet(pipeline.id, aheadMs));
                 }
             }
@@ -25,8 +25,8 @@ record WaitIntake(
     }
 
     boolean canAdmit() {
-        if (state.workflows || state.rules.spillsInstances()) {
-            for (Pipeline pipeline : state.pipelines.values()) {
+        if (state.hasWorkflows() || state.rules().spillsInstances()) {
+            for (Pipeline pipeline : state.pipelines().values()) {
                 if (admits(pipeline)) {
                     return true;
                 }
@@ -40,7 +40,7 @@ record WaitIntake(
     }
 
     void admit() {
-        for (Pipeline pipeline : state.pipelines.values()) {
+        for (Pipeline pipeline : state.pipelines().values()) {
             if (admits(pipeline)) {
                 record.decide(new PipelineEntry.Admitted(pipeline.id, clock.nowMs()));
             }
@@ -54,7 +54,7 @@ record WaitIntake(
     void read(PipelineInput.EventRead read) {
         long offset = read.event().offset();
         // A scouted event may have gone to an instance that has ended since.
-        if (!deliver(read, offset) && offset >= state.require(read.pipeline()).input.receivedTo) {
+        if (!deliver(read, offset) && offset >= state.require(read.pipeline()).input.receivedTo()) {
             record.decideLazily(new PipelineEntry.Unclaimed(read.pipeline()));
         }
     }
@@ -86,7 +86,7 @@ record WaitIntake(
     }
 
     private boolean deliver(PipelineInput.EventRead read, long below) {
-        if (state.rules.routesEvents()) {
+        if (state.rules().routesEvents()) {
             return events.deliver(read, below);
         }
         PipelineEntry.Received entry =
@@ -111,8 +111,8 @@ record WaitIntake(
                 left--) {
             Instance next = pipeline.instances.require(pipeline.resting.nextTimer().offset());
             left -=
-                    state.rules.spillsInstances()
-                            ? next.flow().listBytes / LIST_BYTES_PER_INSTANCE
+                    state.rules().spillsInstances()
+                            ? next.requireFlow().listBytes() / LIST_BYTES_PER_INSTANCE
                             : 0;
             if (!events.cancelIfDue(pipeline, next)) {
                 record.decide(

@@ -31,6 +31,14 @@ final class Waits {
         this.payloads = payloads;
     }
 
+    long wallAheadMs() {
+        return wallAheadMs;
+    }
+
+    boolean lacksIds() {
+        return lacksIds;
+    }
+
     /** Tells whether a revision waits for events, or is cancelled by some. */
     boolean listens() {
         return pipeline.keys.isKept()
@@ -108,7 +116,8 @@ final class Waits {
 
     private static boolean takes(Instance instance, Received entry, Predicate<Mailbox> isNew) {
         if (instance.offset >= entry.below()
-                || (instance.flow().wants & instance.graph.flow.waitsFor(entry.type())) == 0) {
+                || (instance.requireFlow().wants & instance.graph.flow.waitsFor(entry.type()))
+                        == 0) {
             return false;
         }
         Mailbox mailbox = PackedInstance.mailbox(instance);
@@ -160,7 +169,7 @@ final class Waits {
         Note note = Note.of(entry.atMs(), Note.Kind.RECEIVED, "", describe(entry, source));
         for (long offset : receivers) {
             Instance instance = pipeline.instance(offset);
-            Mailbox mailbox = instance.flow().openMailbox();
+            Mailbox mailbox = instance.requireFlow().openMailbox();
             marking.accept(mailbox);
             pipeline.instances.historyBytes += instance.phase.isEnded() ? blob.historyBytes() : 0;
             mailbox.mail.add(
@@ -178,7 +187,7 @@ final class Waits {
     void identified(PipelineEntry.Identified entry) {
         for (PipelineEntry.EventId event : entry.ids()) {
             if (pipeline.instances.has(event.offset())) {
-                pipeline.instance(event.offset()).flow().openMailbox().remember(event.id());
+                pipeline.instance(event.offset()).requireFlow().openMailbox().remember(event.id());
                 pipeline.resting.close();
             }
         }
@@ -188,7 +197,9 @@ final class Waits {
     void timedOut(PipelineEntry.TimedOut entry) {
         Instance instance = pipeline.instance(entry.offset());
         Invariant.check(
-                instance.flow().wakeMs <= entry.dueMs(), "no wait ends by %d", entry.dueMs());
+                instance.requireFlow().wakeMs <= entry.dueMs(),
+                "no wait ends by %d",
+                entry.dueMs());
         resolve(instance, entry.dueMs(), true, entry.atMs());
     }
 
@@ -210,7 +221,7 @@ final class Waits {
 
     private void takeMail(StageRun run, long wallMs, long atMs) {
         int wait = run.instance.graph.flow.bit(run.stage);
-        List<Mail> all = run.instance.flow().mail();
+        List<Mail> all = run.instance.requireFlow().mail();
         Mail mail =
                 all.stream()
                         .filter(kept -> kept.isFreeFor(wait) && kept.dueMs <= wallMs)
@@ -260,11 +271,11 @@ final class Waits {
     /** Frees the event of a wait that runs again, or drops it so that the wait needs a new one. */
     void rewind(Instance instance, int stage, boolean drop) {
         int wait = instance.graph.flow.bit(stage);
-        for (Mail mail : wait == 0 ? List.<Mail>of() : List.copyOf(instance.flow().mail())) {
+        for (Mail mail : wait == 0 ? List.<Mail>of() : List.copyOf(instance.requireFlow().mail())) {
             if (mail.takenBy == wait) {
                 mail.takenBy = 0;
                 if (drop) {
-                    instance.flow().mail().remove(mail);
+                    instance.requireFlow().mail().remove(mail);
                     payloads.release(mail.blob);
                 }
             }

@@ -26,7 +26,7 @@ public final class WaitsView {
      * Returns the offset from which awaited events must be scouted before the head moves on, or -1.
      */
     public long rereadFrom() {
-        return pipeline.input.rereadFrom;
+        return pipeline.input.rereadFrom();
     }
 
     /** Returns the next wall time at which a wait ends, or {@link Long#MAX_VALUE}. */
@@ -41,11 +41,11 @@ public final class WaitsView {
 
     /** Tells whether events must wait for the last {@link PipelineInput.Identify}. */
     public boolean lacksIds() {
-        return pipeline.waits.lacksIds;
+        return pipeline.waits.lacksIds();
     }
 
     /** Estimates the heap for the duplicates that the scout has marked. */
     public long markBytes() {
-        return PipelineHeap.RANGE_BYTES * pipeline.input.duplicates.size();
+        return PipelineHeap.RANGE_BYTES * pipeline.input.duplicates().size();
     }
 }

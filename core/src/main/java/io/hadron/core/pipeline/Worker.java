@@ -47,7 +47,7 @@ public final class Worker {
     }
 
     public boolean isPaused() {
-        return crew.pipeline.paused;
+        return crew.pipeline.isPaused();
     }
 
     public boolean pulls() {
@@ -63,13 +63,13 @@ public final class Worker {
     /** Tells whether a task is live, and its instance waits for it to go on with a cancellation. */
     public boolean isCancelling(long token) {
         Offer offer = live(token);
-        return offer != null && offer.run.instance.cancels(offer.run.stage);
+        return offer != null && offer.run.instance.cancels(offer.run.stage());
     }
 
     /** Returns the offer of a task, or null if the task is stale. */
     @Nullable Offer live(long token) {
         Offer offer = held.get(token);
-        return offer != null && offer.isLive() && state.pipelines.containsKey(pipeline())
+        return offer != null && offer.isLive() && state.pipelines().containsKey(pipeline())
                 ? offer
                 : null;
     }

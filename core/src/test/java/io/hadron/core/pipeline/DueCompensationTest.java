@@ -20,9 +20,10 @@ class DueCompensationTest {
                                 .view()
                                 .lanes()
                                 .getFirst()
-                                .batches
-                                .element()
-                                .outputs
+                                .batches()
+                                .iterator()
+                                .next()
+                                .outputs()
                                 .getFirst()
                                 .letter())
                 .isEqualTo(new Output.Letter("mail", 1, "no"));

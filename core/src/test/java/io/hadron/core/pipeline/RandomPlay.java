@@ -313,7 +313,7 @@ final class RandomPlay {
     private PipelineInput completion(Job job) {
         Resolution.Done done = result(job.spec);
         Offer offer = job.worker.held.get(job.token);
-        return offer != null && offer.run.instance.flow == null
+        return offer != null && offer.run.instance.flow() == null
                 ? new PipelineInput.Complete(
                         job.worker,
                         job.token,
@@ -418,8 +418,8 @@ final class RandomPlay {
         compare();
         for (StageRun task : tasks(stored())) {
             for (StageRun.Result result : task.results()) {
-                if (task.spec().outputs().get(result.output).stream() != null) {
-                    assertThat(result.offset).as("the place of an output").isNotNegative();
+                if (task.spec().outputs().get(result.output()).stream() != null) {
+                    assertThat(result.offset()).as("the place of an output").isNotNegative();
                 }
             }
         }
@@ -449,10 +449,10 @@ final class RandomPlay {
                     .filteredOn(StageRun::isActive)
                     .hasSize(stage.waiting() + stage.inFlight());
             assertThat(tasks)
-                    .filteredOn(task -> task.state == State.WAITING)
+                    .filteredOn(task -> task.state() == State.WAITING)
                     .hasSize(stage.awaiting());
             assertThat(tasks)
-                    .filteredOn(task -> task.state == State.PARKED)
+                    .filteredOn(task -> task.state() == State.PARKED)
                     .hasSize(stage.parked())
                     .filteredOn(StageRun::isUncertain)
                     .hasSize(rig.view().uncertain(stage.name()));
@@ -464,7 +464,7 @@ final class RandomPlay {
     }
 
     private static List<StageRun> tasks(Pipeline pipeline) {
-        return pipeline.instances.resident.values().stream()
+        return pipeline.instances.resident().values().stream()
                 .flatMap(instance -> PackedInstance.readable(instance).tasks().stream())
                 .toList();
     }

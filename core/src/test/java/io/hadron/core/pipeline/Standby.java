@@ -131,7 +131,7 @@ final class Standby {
                                 view.waits().nextEndMs(),
                                 view.copySummary().unplaced(),
                                 CopyItem.encode(stored.triggerIds::write).hashCode(),
-                                CopyItem.encode(stored.strays::write).hashCode()));
+                                CopyItem.encode(stored.strays()::write).hashCode()));
         view.instances(0, false)
                 .forEach(each -> {
                     Instance instance = stored.instances.get(each.offset());
