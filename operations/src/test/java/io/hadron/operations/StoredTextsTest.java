@@ -3,7 +3,7 @@ package io.hadron.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.admin.InstanceInfo;
-import io.hadron.core.pipeline.Note;
+import io.hadron.core.pipeline.model.Note;
 import io.hadron.operations.StoredTexts.StepCause;
 import io.hadron.operations.backup.format.Coverage;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.StateInstall;

@@ -2,7 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.core.consumer.GroupProgress;
 import io.hadron.core.consumer.OffsetRanges;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.view.PipelineView;
 
 /**
  * Lists the unfinished offsets of a pipeline over several turns, since its rows are on disk. An

@@ -2,8 +2,8 @@ package io.hadron.control.pipeline;
 
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventMessage;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.DormantMark;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.PipelineFigures;
 import java.util.Map;

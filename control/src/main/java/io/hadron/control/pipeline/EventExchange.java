@@ -1,11 +1,11 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.EventInput;
-import io.hadron.core.pipeline.InputEvent;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineOutcome;
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.Stray;
+import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventMessage;
 import java.nio.ByteBuffer;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.Blob;
-import io.hadron.core.pipeline.InstanceView;
-import io.hadron.core.pipeline.PipelineEntry.EventId;
-import io.hadron.core.pipeline.PipelineEntry.Identified;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.PipelineEntry.EventId;
+import io.hadron.core.pipeline.model.PipelineEntry.Identified;
+import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import java.util.ArrayList;

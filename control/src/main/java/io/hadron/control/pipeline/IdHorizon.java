@@ -2,9 +2,9 @@ package io.hadron.control.pipeline;
 
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.TriggerIds;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.state.TriggerIds;
+import io.hadron.core.pipeline.view.PipelineView;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.RecordView;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.InputEvent;
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.Stray;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.KeyProbe;
 import java.util.BitSet;

@@ -1,9 +1,9 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.Blob;
-import io.hadron.core.pipeline.PayloadMove;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.view.PayloadMove;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;

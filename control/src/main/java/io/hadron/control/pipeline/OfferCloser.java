@@ -1,8 +1,8 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.EventInput;
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.Stray;
+import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,11 @@ package io.hadron.control.pipeline;
 
 import com.google.protobuf.ByteString;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.core.pipeline.EventInput;
-import io.hadron.core.pipeline.InputEvent;
-import io.hadron.core.pipeline.OfferPosition;
-import io.hadron.core.pipeline.PipelineLimits;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.OfferPosition;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;

@@ -1,12 +1,12 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.EventInput;
-import io.hadron.core.pipeline.InputEvent;
-import io.hadron.core.pipeline.OfferPosition;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineOutcome;
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.SeenInput;
+import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.OfferPosition;
+import io.hadron.core.pipeline.model.SeenInput;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventAsk;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.EventPage;

@@ -1,7 +1,7 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.Blob;
-import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.state.Blob;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordHeader;

@@ -3,7 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
-import io.hadron.core.pipeline.OpenRecord;
+import io.hadron.core.pipeline.state.OpenRecord;
 import io.hadron.proto.batch.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

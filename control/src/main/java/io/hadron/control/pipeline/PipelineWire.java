@@ -1,10 +1,10 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView;
-import io.hadron.core.pipeline.Note;
-import io.hadron.core.pipeline.Phase;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.InstanceNote;

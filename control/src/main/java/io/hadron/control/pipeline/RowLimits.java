@@ -3,9 +3,9 @@ package io.hadron.control.pipeline;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.pipeline.PipelineHeap;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.state.PipelineHeap;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.storage.SpaceState;
 import org.jspecify.annotations.Nullable;
 

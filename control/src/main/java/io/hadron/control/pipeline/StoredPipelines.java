@@ -2,10 +2,10 @@ package io.hadron.control.pipeline;
 
 import io.hadron.control.journal.StoredMachine;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.PayloadParts;
 import io.hadron.core.pipeline.PipelineMachine;
-import io.hadron.core.pipeline.PipelineRecords;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.state.PayloadParts;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.Stray;
+import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.PipelineFigures;
 
 /** Reports the events that have missed their instance. */

@@ -1,8 +1,8 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.PipelineLimits;
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.Stray;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.nio.ByteBuffer;

@@ -2,9 +2,9 @@ package io.hadron.control.pipeline;
 
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.PipelineInput;
-import io.hadron.core.pipeline.PipelineView;
-import io.hadron.core.pipeline.WaitsView;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.view.PipelineView;
+import io.hadron.core.pipeline.view.WaitsView;
 
 /**
  * Ends the waits of one pipeline whose time is over, once the events from before that time are

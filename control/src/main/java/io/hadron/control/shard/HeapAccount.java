@@ -5,7 +5,7 @@ import io.hadron.control.share.Team;
 import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.placement.ReplicaCost;
 import io.hadron.core.model.NamespaceName;
-import io.hadron.core.pipeline.ListRoom;
+import io.hadron.core.pipeline.view.ListRoom;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;

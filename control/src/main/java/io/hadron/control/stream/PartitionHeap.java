@@ -14,7 +14,7 @@ import io.hadron.core.model.NodeInfo;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ids.IdIndex;
-import io.hadron.core.pipeline.ListRoom;
+import io.hadron.core.pipeline.view.ListRoom;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.DeletedIds;

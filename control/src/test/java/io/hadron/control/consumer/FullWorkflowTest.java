@@ -8,7 +8,7 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.Compression;

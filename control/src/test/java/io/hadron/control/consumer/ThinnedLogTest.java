@@ -14,7 +14,7 @@ import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.TargetPartition;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;

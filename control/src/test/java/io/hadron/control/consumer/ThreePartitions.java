@@ -11,7 +11,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
-import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.Compression;

@@ -2,7 +2,7 @@ package io.hadron.control.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineRecords;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

@@ -2,6 +2,17 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.copy.StateExport;
+import io.hadron.core.pipeline.copy.StateImport;
+import io.hadron.core.pipeline.decide.Crews;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineLeader;
+import io.hadron.core.pipeline.decide.PipelineStep;
+import io.hadron.core.pipeline.state.OpenRecord;
+import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.SnapshotReader;
+import io.hadron.core.pipeline.view.PipelineView;
+import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.core.rows.RowStore;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;

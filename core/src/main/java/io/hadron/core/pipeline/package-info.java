@@ -1,10 +1,10 @@
 /**
  * The pipelines of one partition: their instances, the tasks of their stages, and their outputs.
- * The entry point is {@link io.hadron.core.pipeline.PipelineMachine}, with {@code PipelineInput},
- * {@code PipelineEffect} and {@code PipelineEntry} as its vocabularies. {@code PipelineLeader} and
- * its parts decide entries; only {@code PipelineState} and its appliers change the stored state.
+ * The entry point is {@link io.hadron.core.pipeline.PipelineMachine}. Each of the packages {@code
+ * model}, {@code state}, {@code view}, {@code copy} and {@code decide} sees only those before it.
  */
 @NullMarked
 package io.hadron.core.pipeline;
 
 import org.jspecify.annotations.NullMarked;
+

@@ -2,7 +2,17 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.InstanceView.StageState;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineStep;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.state.Output;
+import io.hadron.core.pipeline.state.OutputLane;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
+import io.hadron.core.pipeline.view.PipelineView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,8 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.state.Output;
 import org.junit.jupiter.api.Test;
 
 /** Nothing but a plain cancel ends an instance before a compensation that is due. */

@@ -2,6 +2,11 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.CopyItem;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineRecords;
 import io.hadron.core.rows.RowBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,6 +2,10 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.view.InstanceFinder;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.PipelineView;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.state.SnapshotWriter;
+import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.rows.DamagedRowException;
 import io.hadron.core.rows.RowBudget;
 import java.util.ArrayList;

@@ -2,6 +2,10 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.copy.CopyPage;
+import io.hadron.core.pipeline.copy.StateExport;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.view.InstanceFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -2,7 +2,9 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView.StageState;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,9 +2,13 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
-import io.hadron.core.pipeline.InstanceView.StageState;
-import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineOutcome.Refusal;
+import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
+import io.hadron.core.pipeline.view.PipelineView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,7 +2,9 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.decide.Resolution;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

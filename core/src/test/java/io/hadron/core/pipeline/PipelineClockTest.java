@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.decide.PipelineInput;
 import org.junit.jupiter.api.Test;
 
 class PipelineClockTest {

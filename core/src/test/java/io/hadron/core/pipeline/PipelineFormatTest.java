@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Ordering;
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

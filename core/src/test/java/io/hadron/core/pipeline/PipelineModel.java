@@ -2,9 +2,17 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.InstanceView.StageState;
 import io.hadron.core.pipeline.ModelInstance.Stage;
-import io.hadron.core.pipeline.PipelineOutcome.Refusal;
+import io.hadron.core.pipeline.decide.PipelineEffect;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
+import io.hadron.core.pipeline.decide.PipelineStep;
+import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,6 +3,16 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.decide.Crews;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineProgress;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.SnapshotReader;
+import io.hadron.core.pipeline.view.PipelineView;
+import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.List;

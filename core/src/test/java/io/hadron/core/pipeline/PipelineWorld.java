@@ -4,7 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.decide.PipelineStep;
+import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

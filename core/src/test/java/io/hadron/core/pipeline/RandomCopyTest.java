@@ -2,6 +2,7 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.PipelineInput;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;

@@ -4,9 +4,24 @@ import static io.hadron.core.pipeline.Rig.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineInput.Purpose;
-import io.hadron.core.pipeline.StageRun.State;
+import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineInput.Purpose;
+import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.decide.Resolution;
+import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.StageRun;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.PipelineView;
+import io.hadron.core.pipeline.view.PipelinesView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -312,8 +327,8 @@ final class RandomPlay {
 
     private PipelineInput completion(Job job) {
         Resolution.Done done = result(job.spec);
-        Offer offer = job.worker.held.get(job.token);
-        return offer != null && offer.run.instance.flow() == null
+        PipelinesView.Held task = job.worker.task(job.token);
+        return task != null && !task.workflow()
                 ? new PipelineInput.Complete(
                         job.worker,
                         job.token,
@@ -416,7 +431,7 @@ final class RandomPlay {
         assertThat(rig.view().counts().open()).as("open instances").isZero();
         rig.placeAll();
         compare();
-        for (StageRun task : tasks(stored())) {
+        for (StageRun task : StageCounts.tasks(stored())) {
             for (StageRun.Result result : task.results()) {
                 if (task.spec().outputs().get(result.output()).stream() != null) {
                     assertThat(result.offset()).as("the place of an output").isNotNegative();
@@ -441,32 +456,11 @@ final class RandomPlay {
                     .isEqualTo(ByteBuffer.wrap(snapshot));
             assertThat(derived(other)).isEqualTo(derived(rig.machine));
         }
-        List<StageRun> all = tasks(stored());
-        for (PipelineView.Stage stage : rig.view().stages()) {
-            List<StageRun> tasks =
-                    all.stream().filter(task -> task.spec().name().equals(stage.name())).toList();
-            assertThat(tasks)
-                    .filteredOn(StageRun::isActive)
-                    .hasSize(stage.waiting() + stage.inFlight());
-            assertThat(tasks)
-                    .filteredOn(task -> task.state() == State.WAITING)
-                    .hasSize(stage.awaiting());
-            assertThat(tasks)
-                    .filteredOn(task -> task.state() == State.PARKED)
-                    .hasSize(stage.parked())
-                    .filteredOn(StageRun::isUncertain)
-                    .hasSize(rig.view().uncertain(stage.name()));
-        }
+        StageCounts.check(rig.view(), stored());
     }
 
     private Pipeline stored() {
         return restore(Rig.snapshot(rig.machine)).view().pipeline(ID).pipeline;
-    }
-
-    private static List<StageRun> tasks(Pipeline pipeline) {
-        return pipeline.instances.resident().values().stream()
-                .flatMap(instance -> PackedInstance.readable(instance).tasks().stream())
-                .toList();
     }
 
     private static List<Object> derived(PipelineMachine machine) {

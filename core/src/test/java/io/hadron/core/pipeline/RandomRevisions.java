@@ -12,6 +12,7 @@ import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StageSpec.Dependency;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.pipeline.decide.PipelineInput;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

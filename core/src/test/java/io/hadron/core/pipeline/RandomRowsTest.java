@@ -2,6 +2,10 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.PayloadMove;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.rows.RowBudget;
 import java.util.Comparator;
 import java.util.List;

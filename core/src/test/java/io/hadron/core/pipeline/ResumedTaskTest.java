@@ -2,8 +2,13 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineInput.Purpose;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.PipelineInput.Purpose;
+import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineLimits;
 import org.junit.jupiter.api.Test;
 
 /** A task outlives its channel and its leader. */
@@ -32,7 +37,7 @@ class ResumedTaskTest {
             assertThat(task.attempt()).isOne();
             rig.take(task);
             rig.failOver();
-            rig.tick(Attempts.RESUME_MS);
+            rig.tick(PipelineLimits.RESUME_MS);
             rig.expect(0, "RUNNING: READY PENDING");
         }
     }
@@ -42,7 +47,7 @@ class ResumedTaskTest {
         Task first = rig.pushed("ship");
         rig.take(first);
         rig.failOver();
-        rig.tick(Attempts.RESUME_MS);
+        rig.tick(PipelineLimits.RESUME_MS);
         Task second = rig.pushed("ship");
         rig.take(second);
         rig.done(rig.resumed(first));
@@ -100,7 +105,7 @@ class ResumedTaskTest {
             rig.take(task);
             rig.step(new PipelineInput.WorkerLeft(task.worker(), true));
         }
-        rig.tick(Attempts.GRACE_MS - 1);
+        rig.tick(PipelineLimits.GRACE_MS - 1);
         rig.expect(0, "RUNNING: RUNNING PENDING");
         rig.tick(1);
         rig.expect(0, "RUNNING: FAILED READY");
@@ -112,7 +117,7 @@ class ResumedTaskTest {
         Task task = rig.pushed("ship");
         rig.take(task);
         rig.step(new PipelineInput.WorkerLeft(task.worker()));
-        rig.tick(Attempts.RESUME_MS);
+        rig.tick(PipelineLimits.RESUME_MS);
         rig.expect(0, "RUNNING: FAILED READY");
     }
 

@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.rows.MemoryRows;
 import io.hadron.core.rows.RowBudget;
 import io.hadron.core.rows.RowCheckpoint;

@@ -2,6 +2,17 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.copy.CopyPage;
+import io.hadron.core.pipeline.copy.PageQueue;
+import io.hadron.core.pipeline.copy.StateExport;
+import io.hadron.core.pipeline.copy.StateImport;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.CopyItem;
+import io.hadron.core.pipeline.state.CopyRow;
+import io.hadron.core.pipeline.state.Instance;
+import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.SnapshotReader;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

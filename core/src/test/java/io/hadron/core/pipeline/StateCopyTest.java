@@ -3,6 +3,15 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.pipeline.copy.CopyPage;
+import io.hadron.core.pipeline.copy.StateImport;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.model.CopyEntry;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;

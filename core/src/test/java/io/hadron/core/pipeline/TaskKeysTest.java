@@ -3,6 +3,12 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;

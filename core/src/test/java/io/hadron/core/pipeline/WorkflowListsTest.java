@@ -3,7 +3,13 @@ package io.hadron.core.pipeline;
 import static io.hadron.core.pipeline.FlowRig.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.view.ListRoom;
+import io.hadron.core.pipeline.view.PipelinesView;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;

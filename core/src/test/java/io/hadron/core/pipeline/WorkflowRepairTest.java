@@ -3,7 +3,10 @@ package io.hadron.core.pipeline;
 import static io.hadron.core.pipeline.FlowRig.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.state.FlowInputs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,12 @@ import static io.hadron.core.pipeline.FlowRig.ORDER;
 import static io.hadron.core.pipeline.FlowRig.WAIT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.view.PayloadMove;
 import org.junit.jupiter.api.Test;
 
 /** Waits and unique keys. */

@@ -21,7 +21,7 @@ import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.Timestamps;
-import io.hadron.core.pipeline.PipelineSpecCodec;
+import io.hadron.core.pipeline.model.PipelineSpecCodec;
 import io.hadron.proto.wire.CrcCompaction;
 import io.hadron.proto.wire.CrcDedupe;
 import io.hadron.proto.wire.CrcGroupSpec;

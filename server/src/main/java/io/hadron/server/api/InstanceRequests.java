@@ -6,7 +6,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.InstancesRequest;

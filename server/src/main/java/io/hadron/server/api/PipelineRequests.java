@@ -16,7 +16,7 @@ import io.hadron.core.model.Names;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;

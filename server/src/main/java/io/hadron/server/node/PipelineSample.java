@@ -6,7 +6,7 @@ import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.PipelineFigures;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import io.hadron.client.internal.progress.StateSession;
 import io.hadron.client.internal.progress.StateSession.Step;
 import io.hadron.client.internal.progress.StateTransfers;
 import io.hadron.core.machine.MalformedConsumerDataException;
-import io.hadron.core.pipeline.CopyPage;
+import io.hadron.core.pipeline.copy.CopyPage;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;

@@ -1,6 +1,6 @@
 package io.hadron.simulation.client;
 
-import io.hadron.core.pipeline.Phase;
+import io.hadron.core.pipeline.model.Phase;
 import io.hadron.history.Observation.InstanceOrdered;
 import io.hadron.history.Observation.OrderKind;
 import io.hadron.history.Observation.Step;

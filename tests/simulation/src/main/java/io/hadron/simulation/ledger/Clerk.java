@@ -2,10 +2,10 @@ package io.hadron.simulation.ledger;
 
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView;
-import io.hadron.core.pipeline.InstanceView.StageState;
-import io.hadron.core.pipeline.Note;
-import io.hadron.core.pipeline.Phase;
+import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.TaskReportKind;

@@ -1,7 +1,7 @@
 package io.hadron.simulation.ledger;
 
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView;
+import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.simulation.broker.SimEvent;
 import io.hadron.simulation.cluster.RunScene;

@@ -1,12 +1,12 @@
 package io.hadron.simulation.workflow;
 
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.InstanceView;
-import io.hadron.core.pipeline.Phase;
-import io.hadron.core.pipeline.PipelineEntry;
-import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineRecords;
-import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.history.Rule;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.simulation.broker.SimRecords;

@@ -1,7 +1,7 @@
 package io.hadron.simulation.workflow;
 
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView.StageState;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;

@@ -2,8 +2,8 @@ package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView.StageState;
-import io.hadron.core.pipeline.Phase;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.history.Rule;
 import io.hadron.simulation.controller.WorkflowPlan;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
-import io.hadron.core.pipeline.InstanceView.StageState;
-import io.hadron.core.pipeline.Phase;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView.StageState;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.history.Rule;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.hadron.simulation.workflow.model;
 
-import io.hadron.core.pipeline.InstanceView.StageState;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.InstanceView.StageState;
+import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

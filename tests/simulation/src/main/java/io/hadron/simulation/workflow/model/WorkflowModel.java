@@ -1,12 +1,12 @@
 package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.PipelineSpec;
-import io.hadron.core.pipeline.CopyEntry;
-import io.hadron.core.pipeline.EventEntry;
-import io.hadron.core.pipeline.InputEvent;
-import io.hadron.core.pipeline.Phase;
-import io.hadron.core.pipeline.PipelineEntry;
-import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.CopyEntry;
+import io.hadron.core.pipeline.model.EventEntry;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.history.Rule;
 import java.util.Comparator;
 import java.util.Iterator;

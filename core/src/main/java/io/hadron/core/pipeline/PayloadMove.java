@@ -1,7 +1,0 @@
-package io.hadron.core.pipeline;
-
-import io.hadron.core.model.ObjectId;
-import java.util.List;
-
-/** An instance whose payloads should be logged again, and the places that they have now. */
-public record PayloadMove(ObjectId pipeline, long offset, List<Blob> blobs) {}

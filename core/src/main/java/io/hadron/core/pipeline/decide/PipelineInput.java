@@ -1,0 +1,288 @@
+package io.hadron.core.pipeline.decide;
+
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineProgress;
+import io.hadron.core.pipeline.view.ListRoom;
+import io.hadron.core.pipeline.view.PayloadMove;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An input of {@code PipelineMachine.step}. A pipeline that an input names must exist, unless the
+ * input says otherwise. Buffers must stay unchanged until the open record is sealed.
+ */
+public sealed interface PipelineInput {
+    /** These have a file of their own. */
+    sealed interface OfEvents extends PipelineInput permits EventInput {}
+
+    /**
+     * Makes a pipeline without instances wait for a copy. One that follows drops its unfinished
+     * round.
+     */
+    record Follow(ObjectId pipeline) implements PipelineInput {}
+
+    /**
+     * Lets the instances of events without an origin give ids to their outputs. Only the first salt
+     * counts.
+     *
+     * @param origin of a later term of the partition
+     */
+    record Salt(long origin) implements PipelineInput {}
+
+    /** Merges up to this many instances of a copied round. */
+    record MergeCopy(ObjectId pipeline, int most) implements PipelineInput {}
+
+    /**
+     * Lets a following pipeline run. It must not be merging a round.
+     *
+     * @param places finds a partition of a stream, for the outputs that the source had not placed
+     */
+    record TakeOverCopy(
+            ObjectId pipeline, BiFunction<QualifiedName, Integer, Optional<TargetPartition>> places)
+            implements PipelineInput {}
+
+    /**
+     * Adds a pipeline or a newer revision. A revision that is not newer is ignored.
+     *
+     * @param start the first offset that a new pipeline reads
+     */
+    record Define(PipelineInfo info, @Nullable TargetPartition deadLetter, long start)
+            implements PipelineInput {}
+
+    /** Deletes a pipeline with its instances. Its committed outputs still go out. */
+    record Remove(ObjectId pipeline) implements PipelineInput {}
+
+    /** Begins the rules of feature level 7, unless they apply already. */
+    record Upgrade() implements PipelineInput {}
+
+    /** Begins the rules of feature level 13, unless they apply already. */
+    record Safeguard() implements PipelineInput {}
+
+    /** A paused pipeline offers no tasks, and has no room for events. */
+    record SetPaused(ObjectId pipeline, boolean paused) implements PipelineInput {}
+
+    /**
+     * Retries, cancels or reruns an instance. It may be {@link PipelineOutcome.Refused}.
+     *
+     * @param stage empty = all stages
+     * @param who the operator's client, for the timeline
+     */
+    record OrderGiven(
+            PipelineEntry.Order order, ObjectId pipeline, long offset, String stage, String who)
+            implements PipelineInput {}
+
+    /**
+     * Offsets of the input were read, from the head or from the start of an undecided range. Each
+     * event starts an instance.
+     *
+     * @param bytes one buffer for each event
+     * @param unmatched the number of records in the range that matched no trigger
+     */
+    record RangeRead(
+            ObjectId pipeline,
+            long from,
+            long to,
+            List<InputEvent> events,
+            List<ByteBuffer> bytes,
+            long unmatched)
+            implements PipelineInput {}
+
+    /** Offsets of the input belong to an open transaction. They are read when it has ended. */
+    record RangeUndecided(ObjectId pipeline, long from, long to) implements PipelineInput {}
+
+    /** Retention has deleted offsets of the input before they were read. */
+    record RangeLost(ObjectId pipeline, long from, long to) implements PipelineInput {}
+
+    /**
+     * Ends the attempts and the delays of events whose time is over. Delays follow the wall clock.
+     *
+     * @param wallAheadMs how far the wall clock is ahead of the driver's clock; negative if behind
+     */
+    record TimePassed(long wallAheadMs) implements PipelineInput {}
+
+    /**
+     * Ends the back-offs up to a time, so that {@code PipelineView.stages} is exact. {@link
+     * OfferTasks} does so only for the stages that can get tasks.
+     */
+    record EndBackOffs(ObjectId pipeline, long untilMs) implements PipelineInput {}
+
+    /** Gives tasks to the workers that have room, about {@code most} at most. */
+    record OfferTasks(int most, ListRoom lists) implements PipelineInput {
+        public OfferTasks(int most) {
+            this(most, ListRoom.ANY);
+        }
+    }
+
+    /**
+     * Adds a worker that holds up to {@code window} tasks. It is refused if the pipeline is
+     * unknown, or no revision has the stage as one with tasks.
+     *
+     * @param buildsKeys its client is from before feature level 14, and ignores the leader's keys
+     */
+    record WorkerJoined(
+            ObjectId pipeline, String stage, String name, int window, boolean buildsKeys)
+            implements PipelineInput {
+        public WorkerJoined(ObjectId pipeline, String stage, String name, int window) {
+            this(pipeline, stage, name, window, false);
+        }
+    }
+
+    /** The worker wants no further tasks. It may still report on the tasks that it holds. */
+    record WorkerDraining(Worker worker) implements PipelineInput {}
+
+    /**
+     * The worker wants this many further tasks, however many it holds. This replaces its window and
+     * its last demand. The demand also ends after {@code PipelineLimits.DEMAND_BYTES}.
+     */
+    record WorkerDemands(Worker worker, int tasks) implements PipelineInput {}
+
+    /**
+     * Removes a worker. Its tasks go to other workers at once. After {@link Safeguard}, last
+     * attempts and pulled tasks wait for a {@link Resume}.
+     *
+     * @param lost the connection broke
+     */
+    record WorkerLeft(Worker worker, boolean lost) implements PipelineInput {
+        public WorkerLeft(Worker worker) {
+            this(worker, false);
+        }
+    }
+
+    /**
+     * A worker names an attempt that it began on another channel. It is resumed, applied or stale.
+     */
+    record Resume(
+            Worker worker, long offset, int run, int item, long round, int attempt, Purpose purpose)
+            implements PipelineInput {}
+
+    /** The report that follows a {@link Resume}. */
+    enum Purpose {
+        ANY,
+        RESULT,
+        RETURN
+    }
+
+    /** An operator ends a parked task. Only after {@link Safeguard}. */
+    record Resolve(
+            ObjectId pipeline, long offset, String stage, int item, Resolution result, String who)
+            implements PipelineInput {}
+
+    /**
+     * Returns a task that the worker has not run. A taken task ends by its time limit instead,
+     * unless it was pulled or resumed for this.
+     */
+    record GiveBack(Worker worker, long token) implements PipelineInput {}
+
+    /**
+     * A worker's report on a task. The first one counts the attempt. The outcome is {@link
+     * PipelineOutcome.Stale} if the task is no longer with the worker.
+     */
+    sealed interface Report extends PipelineInput {
+        Worker worker();
+
+        long token();
+    }
+
+    /** The worker has begun the task. */
+    record Take(Worker worker, long token) implements Report {}
+
+    /**
+     * The worker begins when the take is committed. In a pause the task goes back without an
+     * attempt.
+     */
+    record TakeDurably(Worker worker, long token) implements Report {}
+
+    /** Gives the attempt at least this much time from now on. */
+    record Extend(Worker worker, long token, long moreMs) implements Report {}
+
+    /**
+     * Completes the stage. The outputs of a stale task appear nowhere.
+     *
+     * @param targets one for each declared output, in order
+     * @param outputs the bytes of these outputs
+     */
+    record Complete(
+            Worker worker,
+            long token,
+            long tookMs,
+            List<TargetPartition> targets,
+            List<ByteBuffer> outputs)
+            implements Report {}
+
+    /** Ends the attempt as failed. */
+    record Fail(Worker worker, long token, long tookMs, String reason, Retry retry)
+            implements Report {}
+
+    /** The oldest batch of a lane is committed in its partition. Its offset may be unknown. */
+    record BatchPlaced(TargetPartition target, OptionalLong baseOffset) implements PipelineInput {}
+
+    /** Forgets the oldest ended instances beyond this number. Ignored before {@link Upgrade}. */
+    record ShortenHistory(ObjectId pipeline, int kept) implements PipelineInput {}
+
+    /** Logs the payloads of an instance again, unless they have changed or are gone. */
+    record MovePayloads(PayloadMove move, List<ByteBuffer> bytes) implements PipelineInput {}
+
+    /** See {@link PipelineEntry.Restored}. The pipeline must not have started an instance. */
+    record Restore(ObjectId pipeline, PipelineProgress progress, long lost)
+            implements PipelineInput {}
+
+    /**
+     * Completes a stage of a workflow, with one buffer for each piece. See {@link
+     * PipelineEntry.Produced}.
+     */
+    record Produce(
+            Worker worker,
+            long token,
+            long tookMs,
+            int absent,
+            List<PipelineEntry.Piece> pieces,
+            List<ByteBuffer> bytes)
+            implements Report {}
+
+    /** The head has reached an event of an awaited type. A {@link RangeRead} must then pass it. */
+    record EventRead(ObjectId pipeline, InputEvent event, String type, ByteBuffer bytes)
+            implements PipelineInput {}
+
+    /**
+     * An event of an awaited type was found apart from the head, for the instances below an offset.
+     */
+    record EventScouted(EventRead read, long below) implements PipelineInput {}
+
+    /** An event that matches a trigger was found apart from the head. */
+    record TriggerScouted(ObjectId pipeline, InputEvent event) implements PipelineInput {}
+
+    /** The awaited events from {@code WaitsView.rereadFrom} up to the head were scouted. */
+    record RereadDone(ObjectId pipeline) implements PipelineInput {}
+
+    /**
+     * Ends the waits that are due at a wall time, in the order of their times.
+     *
+     * @param below the instances below this offset have all events that the input had at that time
+     * @param most the limit of instances for this step
+     */
+    record EndWaits(ObjectId pipeline, long dueMs, long below, int most) implements PipelineInput {}
+
+    /** See {@link PipelineEntry.IdsForgotten}. The pipeline must have ids. */
+    record ForgetIds(ObjectId pipeline, boolean early) implements PipelineInput {}
+
+    /** See {@link PipelineEntry.IdsClosed}. The pipeline must have ids. */
+    record CloseIds(ObjectId pipeline) implements PipelineInput {}
+
+    /** See {@link PipelineEntry.Identified}. Instances that are gone are ignored. */
+    record Identify(PipelineEntry.Identified entry) implements PipelineInput {}
+
+    /** Begins the rules of feature level 16, unless they apply already. */
+    record BeginRows() implements PipelineInput {}
+
+    /** See {@link PipelineEntry.Paced}. Only after {@link BeginRows}. */
+    record Pace(ObjectId pipeline, int mostRunning) implements PipelineInput {}
+}

@@ -1,0 +1,264 @@
+package io.hadron.core.pipeline.decide;
+
+import io.hadron.core.machine.MachineClock;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.pipeline.copy.StateImport;
+import io.hadron.core.pipeline.model.CopyEntry;
+import io.hadron.core.pipeline.model.CopyItem;
+import io.hadron.core.pipeline.model.Mark;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Reading;
+import io.hadron.core.pipeline.model.PipelineRules;
+import io.hadron.core.pipeline.state.CopyRow;
+import io.hadron.core.pipeline.state.Instance;
+import io.hadron.core.pipeline.state.OpenRecord;
+import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.StageRun;
+import io.hadron.core.pipeline.view.PayloadMove;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * The deciding side of the machine, for one term. It passes each input to the part that decides it.
+ */
+public final class PipelineLeader {
+    /** The pause between two looks at work that waits for a checkpoint. */
+    private static final long CROWDED_MS = 50;
+
+    private final PipelineState state;
+    private final Crews crews;
+    private final OpenRecord record;
+    private final long term;
+    private final int batchBytes;
+    private final MachineClock clock;
+    private final Intake intake;
+    private final TaskOffers offers;
+    private final Attempts attempts;
+    private final Orders orders;
+    private final Resumptions resumptions;
+    private final WaitIntake waits;
+
+    public PipelineLeader(
+            PipelineState state,
+            Crews crews,
+            OpenRecord record,
+            long term,
+            int batchBytes,
+            long driverMs) {
+        this.state = state;
+        this.crews = crews;
+        this.record = record;
+        this.term = term;
+        this.batchBytes = batchBytes;
+        this.clock = new MachineClock(state.lastMs(), driverMs);
+        this.intake = new Intake(state, record, clock);
+        this.offers = new TaskOffers(state, crews, record, clock);
+        this.attempts = new Attempts(crews, record, clock);
+        this.resumptions = new Resumptions(state, crews, attempts, record, clock);
+        this.orders = new Orders(state, record, clock, attempts);
+        this.waits =
+                new WaitIntake(
+                        state, record, clock, new EventDelivery(state, record, clock, orders));
+    }
+
+    /** Logs the term, unless the partition has never had a pipeline. */
+    public void takeOver(long wallAheadMs) {
+        clock.wallAhead(wallAheadMs);
+        if (state.isUsed()) {
+            begin();
+            waits.followClock();
+            state.pipelines()
+                    .values()
+                    .forEach(
+                            state.rules().attemptsOutliveWorkers()
+                                    ? resumptions::inherit
+                                    : attempts::failInherited);
+        }
+    }
+
+    private void begin() {
+        record.decide(new PipelineEntry.Begun(term, clock.nowMs(), batchBytes));
+    }
+
+    public PipelineStep step(PipelineInput input, long driverMs) {
+        clock.advance(driverMs);
+        PipelineStep step = PipelineStep.ACCEPTED;
+        switch (input) {
+            case PipelineInput.Report in -> step = attempts.report(in);
+            case PipelineInput.GiveBack in -> attempts.giveBack(in.worker(), in.token());
+            case PipelineInput.OfferTasks in -> step = offers.offer(in.most(), in.lists());
+            case PipelineInput.EndBackOffs in -> offers.endBackOffs(in.pipeline(), in.untilMs());
+            case PipelineInput.TimePassed in -> {
+                clock.wallAhead(in.wallAheadMs());
+                waits.followClock();
+                boolean crowded = state.shelving.isCrowded();
+                if (!crowded) {
+                    waits.admit();
+                }
+                attempts.expire();
+                intake.wake(clock.driverToWall(driverMs), crowded);
+            }
+            case PipelineInput.RangeRead in -> intake.read(in, driverMs);
+            case PipelineInput.RangeUndecided in ->
+                    intake.pass(in.pipeline(), in.from(), in.to(), Reading.UNDECIDED);
+            case PipelineInput.RangeLost in ->
+                    intake.pass(in.pipeline(), in.from(), in.to(), Reading.LOST);
+            case EventInput in -> step = waits.events().step(in);
+            case PipelineInput.EventRead in -> waits.read(in);
+            case PipelineInput.EventScouted in -> waits.scouted(in);
+            case PipelineInput.TriggerScouted in -> waits.scouted(in);
+            case PipelineInput.EndWaits in -> waits.end(in);
+            case PipelineInput.RereadDone in ->
+                    record.decideLazily(new PipelineEntry.Reread(in.pipeline()));
+            case PipelineInput.Upgrade _ -> intake.raiseRules(PipelineRules.DELAYS, driverMs);
+            case PipelineInput.Safeguard _ -> intake.raiseRules(PipelineRules.OUTCOMES, driverMs);
+            case PipelineInput.BeginRows _ -> intake.raiseRules(PipelineRules.ROWS, driverMs);
+            case PipelineInput.Pace in ->
+                    record.decide(new PipelineEntry.Paced(in.pipeline(), in.mostRunning()));
+            case PipelineInput.BatchPlaced in ->
+                    record.decideLazily(new PipelineEntry.Placed(in.target(), in.baseOffset()));
+            case PipelineInput.WorkerJoined in -> step = crews.join(in);
+            case PipelineInput.WorkerDraining in -> in.worker().window = 0;
+            case PipelineInput.WorkerDemands in -> {
+                in.worker().demand(in.tasks());
+                attempts.releaseEnded(in.worker());
+            }
+            case PipelineInput.WorkerLeft in -> {
+                attempts.takeBackAll(in.worker(), in.lost());
+                crews.leave(in.worker());
+            }
+            case PipelineInput.OrderGiven in -> {
+                step = orders.order(in);
+                if (in.order() == PipelineEntry.Order.REDRIVE) {
+                    waits.events().redriven(state.require(in.pipeline()), in.offset());
+                }
+            }
+            case PipelineInput.Resume in -> step = resumptions.resume(in);
+            case PipelineInput.Resolve in ->
+                    step = new Resolutions(state, record, clock).resolve(in);
+            case PipelineInput.CloseIds in -> {
+                if (state.rules().spillsInstances()) {
+                    record.decideLazily(new PipelineEntry.IdsClosed(in.pipeline()));
+                }
+            }
+            case PipelineInput.ForgetIds in ->
+                    record.decideLazily(new PipelineEntry.IdsForgotten(in.pipeline(), in.early()));
+            case PipelineInput.Identify in -> record.decide(in.entry());
+            case PipelineInput.SetPaused in -> orders.pause(in);
+            case PipelineInput.Define in -> define(in, driverMs);
+            case PipelineInput.Restore in -> {
+                intake.raiseRules(PipelineRules.DELAYS, driverMs);
+                record.decide(new PipelineEntry.Restored(in.pipeline(), in.progress(), in.lost()));
+            }
+            case PipelineInput.Follow in ->
+                    record.decide(
+                            new CopyEntry.Staged(
+                                    in.pipeline(),
+                                    new CopyItem(CopyItem.Kind.BEGIN, 0, CopyItem.NO_BYTES)));
+            case PipelineInput.Salt in -> intake.salt(in.origin());
+            case PipelineInput.MergeCopy in ->
+                    record.decide(new CopyEntry.Merged(in.pipeline(), in.most()));
+            case PipelineInput.TakeOverCopy in -> takeOverCopy(in);
+            case PipelineInput.Remove in -> step = remove(in.pipeline());
+            case PipelineInput.ShortenHistory in -> shortenHistory(in.pipeline(), in.kept());
+            case PipelineInput.MovePayloads in -> move(in.move(), in.bytes());
+        }
+        return step;
+    }
+
+    private void define(PipelineInput.Define input, long driverMs) {
+        PipelineInfo info = input.info();
+        if (!state.isNewer(info.id(), info.meta().revision())) {
+            return;
+        }
+        if (!state.isUsed()) {
+            begin();
+        }
+        if (info.spec().needsOutcomes()) {
+            intake.raiseRules(PipelineRules.OUTCOMES, driverMs);
+        } else if (info.spec().isWorkflow()) {
+            intake.raiseRules(PipelineRules.DELAYS, driverMs);
+        }
+        record.decide(
+                new PipelineEntry.Defined(
+                        info.id(),
+                        info.name().toString(),
+                        info.meta().revision(),
+                        info.spec().withMirror(false),
+                        input.deadLetter(),
+                        input.start(),
+                        clock.nowMs()));
+        waits.followClock();
+    }
+
+    public StateImport startImport(ObjectId id) {
+        return new StateImport(state.require(id), record);
+    }
+
+    private void takeOverCopy(PipelineInput.TakeOverCopy input) {
+        Pipeline pipeline = state.require(input.pipeline());
+        waits.followClock();
+        record.decide(
+                new CopyEntry.TakenOver(
+                        pipeline.id,
+                        clock.nowMs(),
+                        CopyRow.unplaced(pipeline, state.outputs).stream()
+                                .map(row -> row.output(pipeline))
+                                .map(output ->
+                                        input.places().apply(output.stream(), output.partition()))
+                                .toList()));
+        // The workers of these tasks belong to the other cluster, so none is awaited.
+        for (StageRun run : pipeline.instances.takenRuns()) {
+            if (!run.is(Mark.REOPENED)) {
+                record.decide(
+                        new PipelineEntry.Marked(
+                                pipeline.ref(run), clock.nowMs(), PipelineEntry.Fact.INTERRUPTED));
+            }
+        }
+        resumptions.inherit(pipeline);
+    }
+
+    private PipelineStep remove(ObjectId id) {
+        String name = state.require(id).name;
+        crews.dismiss(id);
+        attempts.dismiss(id);
+        record.decide(new PipelineEntry.Removed(id));
+        return PipelineStep.accepted(new PipelineEffect.DismissWorkers(id, name));
+    }
+
+    private void shortenHistory(ObjectId id, int kept) {
+        if (state.rules().isAtLeast(PipelineRules.DELAYS)
+                && state.require(id).instances.history().size() > kept) {
+            record.decideLazily(new PipelineEntry.Forgotten(id, kept));
+        }
+    }
+
+    private void move(PayloadMove move, List<ByteBuffer> bytes) {
+        Pipeline pipeline = state.pipelines().get(move.pipeline());
+        Instance instance = pipeline == null ? null : pipeline.instances.get(move.offset());
+        if (instance != null && instance.blobs().equals(move.blobs())) {
+            record.decide(new PipelineEntry.Moved(move.pipeline(), move.offset()), bytes);
+        }
+    }
+
+    /** Returns a time of the driver's clock. */
+    public long nextDeadlineMs() {
+        if (state.shelving.isCrowded()) {
+            return clock.toDriver(
+                    Math.min(
+                            clock.nowMs() + CROWDED_MS,
+                            Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs())));
+        }
+        long machineMs =
+                waits.canAdmit()
+                        ? clock.nowMs()
+                        : Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs());
+        return Math.min(clock.toDriver(machineMs), clock.wallToDriver(intake.nextWakeMs()));
+    }
+
+    public boolean isSealed() {
+        return record.bytes() == 0;
+    }
+}

@@ -1,0 +1,56 @@
+package io.hadron.core.pipeline.model;
+
+/**
+ * The generations of the rules by which entries are decided and applied. An entry of the log begins
+ * each generation, so a replay follows the rules that the leader had. They only rise, one at a
+ * time.
+ */
+public enum PipelineRules {
+    FIRST,
+
+    /** Feature level 7. Begins with {@link PipelineEntry.Upgraded}. */
+    DELAYS,
+
+    /** Feature level 13. Begins with {@link PipelineEntry.Safeguarded}. */
+    OUTCOMES,
+
+    /** Feature level 16. Begins with {@link PipelineEntry.RowsBegun}. */
+    ROWS;
+
+    /** Tells whether the entries and snapshot parts of a generation may be written. */
+    public boolean isAtLeast(PipelineRules generation) {
+        return compareTo(generation) >= 0;
+    }
+
+    /** A delayed event joins the line of its key only when its delay ends. */
+    public boolean delayedEventsFreeTheirKey() {
+        return isAtLeast(DELAYS);
+    }
+
+    /** An attempt goes on when its connection or its leader is lost, and the worker resumes it. */
+    public boolean attemptsOutliveWorkers() {
+        return isAtLeast(OUTCOMES);
+    }
+
+    /** A task without a result may have had its effect, so it is compensated or parked. */
+    public boolean tracksUnknownOutcomes() {
+        return isAtLeast(OUTCOMES);
+    }
+
+    /** Awaited events have ids, may come early, and may come from other partitions. */
+    public boolean routesEvents() {
+        return isAtLeast(OUTCOMES);
+    }
+
+    /** An instance keeps small outputs that go to no stream, for operators. */
+    public boolean keepsUnpublishedOutputs() {
+        return isAtLeast(OUTCOMES);
+    }
+
+    /**
+     * Resting instances may be rows on disk, so one entry changes only a limited number of them.
+     */
+    public boolean spillsInstances() {
+        return isAtLeast(ROWS);
+    }
+}

@@ -1,0 +1,181 @@
+package io.hadron.core.pipeline.model;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.model.Backoff;
+import io.hadron.core.model.EventRules;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.StartPosition;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The stored form of a pipeline's specification, in the metadata and in the logs of partitions. */
+public final class PipelineSpecCodec {
+    private static final int VERSION = 1;
+
+    /** The version of a specification that {@linkplain PipelineSpec#isWorkflow needs} it. */
+    private static final int WORKFLOW = 2;
+
+    /** The version of a specification that {@linkplain PipelineSpec#needsOutcomes needs} it. */
+    private static final int OUTCOMES = 3;
+
+    private PipelineSpecCodec() {}
+
+    public static byte[] encode(PipelineSpec spec) {
+        ByteWriter out = new ByteWriter();
+        write(out, spec);
+        return out.toBytes();
+    }
+
+    /** Reads a specification, or throws {@link MalformedConsumerDataException}. */
+    public static PipelineSpec decode(ByteBuffer bytes) {
+        return read(new ByteReader(bytes));
+    }
+
+    public static void write(ByteWriter out, PipelineSpec spec) {
+        int version = spec.needsOutcomes() ? OUTCOMES : spec.isWorkflow() ? WORKFLOW : VERSION;
+        out.writeByte(version);
+        out.writeText(spec.input().value());
+        Lists.write(out, spec.triggers(), out::writeText);
+        out.writeNumber(spec.maxParallel());
+        out.writeFlag(spec.ordering() == Ordering.KEY);
+        out.writeText(spec.start().toString());
+        out.writeNumber(spec.history());
+        ObjectName deadLetter = spec.deadLetter();
+        out.writeText(deadLetter == null ? "" : deadLetter.value());
+        Lists.write(out, spec.stages(), stage -> write(out, stage, version));
+        if (version >= WORKFLOW) {
+            out.writeFlag(spec.unique());
+        }
+        if (version >= OUTCOMES) {
+            Lists.write(out, spec.events().cancelOn(), out::writeText);
+            writeTime(out, spec.events().earlyEvents());
+            writeTime(out, spec.events().dedupe());
+        }
+    }
+
+    private static void writeTime(ByteWriter out, @Nullable Duration time) {
+        out.writeNumber(time == null ? 0 : time.toMillis());
+    }
+
+    private static @Nullable Duration readTime(ByteReader in) {
+        long ms = in.readNumber();
+        return ms == 0 ? null : Duration.ofMillis(ms);
+    }
+
+    private static void write(ByteWriter out, StageSpec stage, int version) {
+        boolean workflow = version >= WORKFLOW;
+        out.writeText(stage.name());
+        Lists.write(out, stage.after(), out::writeText);
+        Lists.write(out, stage.dependencies(), needed -> out.writeText(needed.toString()));
+        Lists.write(
+                out,
+                stage.outputs(),
+                output -> {
+                    out.writeText(output.name());
+                    out.writeText(Objects.toString(output.stream(), ""));
+                    if (workflow) {
+                        out.writeFlag(output.optional());
+                        out.writeFlag(output.many());
+                    }
+                });
+        out.writeNumber(stage.timeout().toMillis());
+        out.writeNumber(stage.maxAttempts());
+        out.writeNumber(stage.backoff().from().toMillis());
+        out.writeNumber(stage.backoff().to().toMillis());
+        if (workflow) {
+            writeFlow(out, stage, version >= OUTCOMES);
+        }
+    }
+
+    private static void writeFlow(ByteWriter out, StageSpec stage, boolean outcomes) {
+        StageSpec.Await await = stage.await();
+        out.writeFlag(await != null);
+        if (await != null) {
+            Lists.write(out, await.types(), out::writeText);
+            writeTime(out, await.timeout());
+            if (outcomes) {
+                out.writeFlag(await.continues());
+            }
+        }
+        out.writeFlag(stage.each() != null);
+        if (stage.each() != null) {
+            out.writeText(stage.each().toString());
+        }
+        Lists.write(out, stage.onFailure(), out::writeText);
+        if (outcomes) {
+            Lists.write(out, stage.uses(), used -> out.writeText(used.toString()));
+            out.writeFlag(stage.parksUnknown());
+        }
+    }
+
+    public static PipelineSpec read(ByteReader in) {
+        int version = in.readByte();
+        if (version < VERSION || version > OUTCOMES) {
+            throw new MalformedConsumerDataException("a pipeline of a newer version");
+        }
+        try {
+            return new PipelineSpec(
+                    new ObjectName(in.readText()),
+                    Lists.read(in, in::readText),
+                    in.readInt(),
+                    in.readFlag() ? Ordering.KEY : Ordering.NONE,
+                    StartPosition.parse(in.readText()),
+                    in.readInt(),
+                    optionalName(in.readText()),
+                    Lists.read(in, () -> readStage(in, version >= WORKFLOW, version >= OUTCOMES)),
+                    version >= WORKFLOW && in.readFlag(),
+                    version >= OUTCOMES
+                            ? new EventRules(
+                                    Lists.read(in, in::readText), readTime(in), readTime(in))
+                            : EventRules.NONE);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedConsumerDataException("an invalid pipeline: " + e.getMessage());
+        }
+    }
+
+    private static @Nullable ObjectName optionalName(String text) {
+        return text.isEmpty() ? null : new ObjectName(text);
+    }
+
+    private static StageSpec readStage(ByteReader in, boolean workflow, boolean outcomes) {
+        return new StageSpec(
+                in.readText(),
+                Lists.read(in, in::readText),
+                Lists.read(in, () -> StageSpec.Dependency.parse(in.readText())),
+                Lists.read(in, () -> readOutput(in, workflow)),
+                Duration.ofMillis(in.readNumber()),
+                in.readInt(),
+                new Backoff(Duration.ofMillis(in.readNumber()), Duration.ofMillis(in.readNumber())),
+                workflow && in.readFlag() ? readAwait(in, outcomes) : null,
+                workflow && in.readFlag() ? StageSpec.Dependency.parse(in.readText()) : null,
+                workflow ? Lists.read(in, in::readText) : List.of(),
+                outcomes
+                        ? Lists.read(in, () -> StageSpec.Dependency.parse(in.readText()))
+                        : List.of(),
+                outcomes && in.readFlag());
+    }
+
+    private static StageSpec.Output readOutput(ByteReader in, boolean workflow) {
+        String name = in.readText();
+        String stream = in.readText();
+        return new StageSpec.Output(
+                name,
+                workflow && stream.isEmpty() ? null : QualifiedName.parse(stream),
+                workflow && in.readFlag(),
+                workflow && in.readFlag());
+    }
+
+    private static StageSpec.Await readAwait(ByteReader in, boolean outcomes) {
+        return new StageSpec.Await(
+                Lists.read(in, in::readText), readTime(in), outcomes && in.readFlag());
+    }
+}

@@ -1,0 +1,238 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.model.Mark;
+import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Completed;
+import io.hadron.core.pipeline.model.PipelineEntry.Failed;
+import io.hadron.core.pipeline.model.PipelineEntry.GivenUp;
+import io.hadron.core.pipeline.model.PipelineEntry.Out;
+import io.hadron.core.pipeline.model.PipelineEntry.Piece;
+import io.hadron.core.pipeline.model.PipelineEntry.Ref;
+import io.hadron.core.pipeline.model.PipelineEntry.Taken;
+import java.util.Objects;
+import java.util.OptionalInt;
+
+/** Applies the entries that begin and end the attempts at a stage. */
+final class AttemptApplier {
+    private final PayloadTable payloads;
+    private final OutputLanes outputs;
+
+    AttemptApplier(PayloadTable payloads, OutputLanes outputs) {
+        this.payloads = payloads;
+        this.outputs = outputs;
+    }
+
+    void taken(Pipeline pipeline, Taken entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.READY);
+        StageQueue queue = pipeline.queue(run);
+        queue.remove(run);
+        run.state = StageRun.State.TAKEN;
+        run.attempts++;
+        run.extraSeconds = 0;
+        run.set(Mark.PULLED, false);
+        run.dueMs = entry.atMs();
+        run.worker = entry.worker().intern();
+        queue.add(run);
+    }
+
+    void completed(Pipeline pipeline, Completed entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        int declared = run.spec().outputs().size();
+        Invariant.check(
+                declared == entry.outputs().size(),
+                "%d outputs instead of %d",
+                entry.outputs().size(),
+                declared);
+        if (declared > 0) {
+            StageRun.Result[] results = new StageRun.Result[declared];
+            for (int i = 0; i < declared; i++) {
+                Out out = entry.outputs().get(i);
+                results[i] =
+                        result(
+                                pipeline,
+                                run,
+                                entry.ref(),
+                                i,
+                                new Piece(i, out.target(), out.size()),
+                                0);
+            }
+            run.results = results;
+        }
+        done(pipeline, run, entry.atMs(), entry.tookMs());
+    }
+
+    void produced(Pipeline pipeline, PipelineEntry.Produced entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        Invariant.check(
+                run.instance.flow != null, "instance %d is no workflow", run.instance.offset);
+        StageRun.Result[] results = new StageRun.Result[entry.pieces().size()];
+        int position = 0;
+        for (int i = 0; i < results.length; i++) {
+            Piece piece = entry.pieces().get(i);
+            position = i > 0 && results[i - 1].output == piece.output() ? position + 1 : 0;
+            results[i] = result(pipeline, run, entry.ref(), i, piece, position);
+        }
+        run.results = results.length == 0 ? null : results;
+        run.absent = (char) entry.absent();
+        done(pipeline, run, entry.atMs(), entry.tookMs());
+    }
+
+    private static void done(Pipeline pipeline, StageRun run, long atMs, long tookMs) {
+        StageQueue queue = pipeline.queue(run);
+        queue.remove(run);
+        queue.done++;
+        run.state = StageRun.State.DONE;
+        if (run.item < 0) {
+            pipeline.instances.note(run.instance, run.ended(Note.Kind.DONE, atMs, tookMs, ""));
+        }
+        goOn(pipeline, run, atMs);
+    }
+
+    /**
+     * A reopened task took no place among the running instances, so the next stages wait for one.
+     */
+    private static void goOn(Pipeline pipeline, StageRun run, long atMs) {
+        Instance instance = run.instance;
+        if (run.is(Mark.REOPENED)
+                && instance.phase == Phase.RUNNING
+                && pipeline.instances.running > pipeline.graph().spec().maxParallel()
+                && instance.tasks().stream().noneMatch(StageRun::isActive)) {
+            pipeline.instances.admit(instance);
+        } else {
+            pipeline.goOn(instance, atMs);
+        }
+    }
+
+    /**
+     * @param position of the record in the list of its output
+     */
+    private StageRun.Result result(
+            Pipeline pipeline, StageRun run, Ref ref, int index, Piece piece, int position) {
+        Instance instance = run.instance;
+        Blob blob = payloads.next(piece.size());
+        StageRun.Result result = new StageRun.Result();
+        result.output = piece.output();
+        result.kept =
+                instance.graph.keeps(run.stage, piece.output())
+                                || instance.graph.shows(run.stage, piece.output(), piece.size())
+                        ? payloads.hold(blob)
+                        : null;
+        TargetPartition target = piece.target();
+        if (target != null) {
+            result.partition = target.partition();
+            StageSpec.Output declared = run.spec().outputs().get(piece.output());
+            outputs.add(
+                    target,
+                    Objects.requireNonNull(declared.stream()),
+                    new Output(
+                            blob,
+                            pipeline.name,
+                            ref,
+                            run.number,
+                            index,
+                            instance.hops + 1,
+                            null,
+                            run.recordId(pipeline, declared.name() + "/" + position)));
+        }
+        return result;
+    }
+
+    void failed(Pipeline pipeline, Failed entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        Invariant.check(
+                run.hasAttemptsLeft(), "a retry after the last of %d attempts", run.attempts);
+        pipeline.endAttempt(run, entry.atMs(), entry.tookMs(), entry.reason());
+        run.state = StageRun.State.READY;
+        run.dueMs = entry.dueMs();
+        pipeline.queue(run).add(run);
+    }
+
+    void givenUp(Pipeline pipeline, GivenUp entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        pipeline.endAttempt(run, entry.atMs(), entry.tookMs(), entry.reason());
+        pipeline.setbacks.giveUp(run, entry.atMs(), entry.reason());
+        goOn(pipeline, run, entry.atMs());
+    }
+
+    void marked(Pipeline pipeline, PipelineEntry.Marked entry) {
+        Ref ref = entry.ref();
+        switch (entry.fact()) {
+            case LENT -> run(pipeline, ref, StageRun.State.READY).set(Mark.LENT, true);
+            case RETURNED ->
+                    returned(pipeline, run(pipeline, ref, StageRun.State.READY), entry.atMs());
+            case PULLED -> run(pipeline, ref, StageRun.State.TAKEN).set(Mark.PULLED, true);
+            case REJECTED -> run(pipeline, ref, StageRun.State.TAKEN).set(Mark.REJECTED, true);
+            case INTERRUPTED ->
+                    interrupted(pipeline, run(pipeline, ref, StageRun.State.TAKEN), entry.atMs());
+        }
+    }
+
+    private static void returned(Pipeline pipeline, StageRun run, long atMs) {
+        run.set(Mark.LENT, false);
+        if (run.instance.cancels(run.stage)) {
+            new FlowStep(pipeline, run.instance, atMs).stop(run.stage);
+            pipeline.goOn(run.instance, atMs);
+        }
+    }
+
+    private static void interrupted(Pipeline pipeline, StageRun run, long atMs) {
+        pipeline.instances.note(
+                run.instance,
+                run.ended(Note.Kind.INTERRUPTED, atMs, Math.max(0, atMs - run.dueMs), ""));
+        run.attempts--;
+        run.dueMs = 0;
+        run.set(Mark.INTERRUPTED, true);
+        pipeline.change(run, StageRun.State.READY);
+    }
+
+    void extended(Pipeline pipeline, PipelineEntry.Extended entry) {
+        run(pipeline, entry.ref(), StageRun.State.TAKEN).extraSeconds = entry.seconds();
+    }
+
+    void reopened(Pipeline pipeline, PipelineEntry.Reopened entry) {
+        Instance instance = pipeline.instance(entry.ref().offset());
+        pipeline.instances.move(instance, Phase.RUNNING);
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.PARKED);
+        pipeline.change(run, StageRun.State.TAKEN);
+        run.set(Mark.REOPENED, true);
+        run.set(Mark.REJECTED, false);
+        run.set(Mark.LETTER, false);
+        if (!instance.isParked(OptionalInt.empty())) {
+            pipeline.instances.parked.remove(instance);
+        }
+        if (!entry.operator().isEmpty()) {
+            run.set(Mark.RESOLVED, true);
+            run.worker = entry.operator().intern();
+            pipeline.instances.note(instance, run.ended(Note.Kind.RESOLVED, entry.atMs(), 0, ""));
+        }
+    }
+
+    /** Returns the stage of an entry. It must have this state, in an instance that runs. */
+    private static StageRun run(Pipeline pipeline, Ref ref, StageRun.State expected) {
+        Instance instance = pipeline.instance(ref.offset());
+        instance.checkStage(ref.stage());
+        StageRun run = instance.task(ref.stage(), ref.item());
+        if (run == null || run.state != expected) {
+            throw new InvariantViolation(
+                    "stage "
+                            + ref.stage()
+                            + " of instance "
+                            + ref.offset()
+                            + " of "
+                            + pipeline.name
+                            + " is not "
+                            + expected);
+        }
+        Invariant.check(
+                instance.phase == Phase.RUNNING,
+                "instance %d has an active stage, but does not run",
+                instance.offset);
+        return run;
+    }
+}

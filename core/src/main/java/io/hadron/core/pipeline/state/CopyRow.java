@@ -1,0 +1,191 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.pipeline.model.EntryEnums;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * An instance or an unplaced output in a form that any cluster can read: it holds no id of an
+ * object, and names its payloads only by their sizes. Part of the stored format.
+ */
+public final class CopyRow {
+    private static final int ROW_BYTES = 150;
+    private static final int BLOB_BYTES = 28;
+
+    /** Empty for an instance that is gone. */
+    private final byte[] bytes;
+
+    final List<Blob> blobs = new ArrayList<>(1);
+
+    /** An output, with the place to which it goes. */
+    public record Addressed(QualifiedName stream, int partition, Output output) {}
+
+    public CopyRow(ByteBuffer bytes) {
+        this.bytes = new byte[bytes.remaining()];
+        bytes.duplicate().get(this.bytes);
+    }
+
+    private CopyRow(BiConsumer<ByteWriter, Consumer<Blob>> writer) {
+        ByteWriter out = new ByteWriter();
+        writer.accept(
+                out,
+                blob -> {
+                    out.writeNumber(blob.size());
+                    blobs.add(blob);
+                });
+        this.bytes = out.toBytes();
+    }
+
+    public List<Blob> blobs() {
+        return Collections.unmodifiableList(blobs);
+    }
+
+    public ByteBuffer bytes() {
+        return ByteBuffer.wrap(bytes);
+    }
+
+    boolean isGone() {
+        return bytes.length == 0;
+    }
+
+    long heapBytes() {
+        return (long) ROW_BYTES + bytes.length + (long) BLOB_BYTES * blobs.size();
+    }
+
+    public static CopyRow of(Instance instance) {
+        return new CopyRow((out, blobs) -> {
+            out.writeSigned(instance.graph.copyKey());
+            out.writeSigned(instance.keyHash);
+            blobs.accept(instance.root);
+            PipelineRecords.numbers(
+                    out,
+                    Stored.PHASES.indexOf(instance.phase),
+                    instance.run,
+                    instance.hops,
+                    instance.startedMs,
+                    instance.timeMs,
+                    instance.before + 1);
+            EventIdentity.write(out, instance.identity);
+            out.writeFlag(instance.inLane);
+            out.writeFlag(instance.truncated);
+            out.writeFlag(instance.flow != null);
+            Instance unpacked = PackedInstance.readable(instance);
+            FlowCodec.Writer writer = new FlowCodec.Writer(out, out::writeText, blobs, true);
+            if (unpacked.flow != null) {
+                writer.flow(unpacked.flow);
+            }
+            writer.progress(unpacked);
+        });
+    }
+
+    public Instance instance(long offset, Map<Long, Graph> graphs) {
+        ByteReader in = new ByteReader(bytes());
+        Supplier<Blob> payloads = payloads(in);
+        Graph graph = graphs.get(in.readSigned());
+        if (graph == null) {
+            throw new MalformedConsumerDataException(
+                    "instance " + offset + " has an unknown revision");
+        }
+        Instance instance = new Instance(offset, graph, in.readSigned(), payloads.get());
+        instance.phase = EntryEnums.read(in, Stored.PHASES);
+        instance.run = in.readInt();
+        instance.hops = (short) in.readInt();
+        instance.startedMs = in.readNumber();
+        instance.timeMs = in.readNumber();
+        instance.before = in.readNumber() - 1;
+        instance.identity = EventIdentity.read(in);
+        instance.inLane = in.readFlag();
+        instance.truncated = in.readFlag();
+        FlowCodec.Reader reader =
+                new FlowCodec.Reader(in, () -> in.readText().intern(), payloads, true);
+        instance.flow = in.readFlag() ? reader.flow() : null;
+        reader.progress(instance);
+        return instance;
+    }
+
+    static CopyRow of(OutputLane lane, Output output) {
+        return new CopyRow((out, blobs) -> {
+            out.writeText(lane.stream.toString());
+            out.writeNumber(lane.target.partition());
+            blobs.accept(output.blob());
+            PipelineEntry.Ref ref = output.ref();
+            PipelineRecords.numbers(
+                    out,
+                    ref.offset(),
+                    ref.stage(),
+                    ref.item() + 1L,
+                    output.run(),
+                    output.index() + 1L,
+                    output.hops());
+            Output.Letter letter = output.letter();
+            out.writeFlag(letter != null);
+            if (letter != null) {
+                out.writeText(letter.stage());
+                out.writeNumber(letter.attempts());
+                out.writeText(letter.reason());
+            }
+            EventIdentity.writeWork(out, output.work());
+        });
+    }
+
+    public Addressed output(Pipeline pipeline) {
+        ByteReader in = new ByteReader(bytes());
+        return new Addressed(
+                QualifiedName.parse(in.readText()),
+                in.readInt(),
+                new Output(
+                        payloads(in).get(),
+                        pipeline.name,
+                        new PipelineEntry.Ref(
+                                pipeline.id, in.readNumber(), in.readInt(), in.readInt() - 1),
+                        in.readInt(),
+                        in.readInt() - 1,
+                        in.readInt(),
+                        in.readFlag()
+                                ? new Output.Letter(in.readText(), in.readInt(), in.readText())
+                                : null,
+                        EventIdentity.readWork(in)));
+    }
+
+    /** A row whose payloads have not arrived gets blobs that only have their sizes. */
+    private Supplier<Blob> payloads(ByteReader in) {
+        Iterator<Blob> known = List.copyOf(blobs).iterator();
+        return () -> {
+            int size = in.readInt();
+            if (known.hasNext()) {
+                return known.next();
+            }
+            blobs.add(new Blob(Blob.TIMEOUT.span, 0, size));
+            return blobs.getLast();
+        };
+    }
+
+    /** Returns the outputs of a pipeline that are not in their streams yet. */
+    public static List<CopyRow> unplaced(Pipeline pipeline, OutputLanes lanes) {
+        if (pipeline.following != null) {
+            return List.copyOf(pipeline.following.unplaced);
+        }
+        List<CopyRow> rows = new ArrayList<>();
+        for (OutputLane lane : lanes.busy.values()) {
+            lane.batches.stream()
+                    .flatMap(batch -> batch.outputs.stream())
+                    .filter(output -> output.ref().pipeline().equals(pipeline.id))
+                    .forEach(output -> rows.add(of(lane, output)));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,212 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.rows.RowKey;
+import io.hadron.core.rows.RowTable;
+import io.hadron.core.rows.Rows;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** The instances of a pipeline that are rows, with their indexes. Part of the stored format. */
+public final class InstanceRows {
+    /** About the disk space for the keys and indexes of an instance. */
+    private static final int INDEX_BYTES = 100;
+
+    // By offset.
+    final RowTable all;
+    final RowTable parked;
+    final RowTable queued;
+
+    // By time and offset.
+    final RowTable delayed;
+    final RowTable timers;
+
+    /**
+     * By the hash of the key, {@link Flow#wants} and offset. The value is {@link Flow#keyCheck}.
+     */
+    final RowTable keys;
+
+    public final RowPayloads payloads;
+    public final RowCounts counts = new RowCounts();
+
+    /** The instances that were decoded, until the machine collects the number. */
+    long decoded;
+
+    // See KeyLanes.
+    private final RowTable links;
+    private final RowTable tails;
+
+    private final Rows rows;
+    private final Map<Long, Graph> graphs;
+
+    /** A leader reads an instance to decide an entry, and again to apply it. */
+    private @Nullable Instance last;
+
+    private int lastBytes;
+
+    InstanceRows(Rows rows, PayloadTable held, Map<Long, Graph> graphs) {
+        this.rows = rows;
+        this.graphs = graphs;
+        all = rows.table();
+        parked = rows.table();
+        queued = rows.queue();
+        delayed = rows.queue();
+        timers = rows.queue();
+        keys = rows.table();
+        links = rows.table();
+        tails = rows.table();
+        payloads = new RowPayloads(rows, held);
+    }
+
+    private List<RowTable> tables() {
+        return List.of(all, parked, queued, delayed, timers, keys, links, tails);
+    }
+
+    public int size() {
+        return (int) all.count();
+    }
+
+    public long diskBytes() {
+        return counts.bytes + INDEX_BYTES * all.count() + payloads.bytes();
+    }
+
+    /** Returns an unpacked instance for reading, or null. */
+    @Nullable Instance get(long offset) {
+        if (last != null && last.offset == offset) {
+            return last;
+        }
+        byte[] bytes = all.get(RowKey.of(offset));
+        if (bytes == null) {
+            return null;
+        }
+        try {
+            last = RowCodec.decode(offset, bytes, graphs);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw rows.damage("the row of instance " + offset + " cannot be read: " + e);
+        }
+        lastBytes = bytes.length;
+        decoded++;
+        return last;
+    }
+
+    /** As {@link #get}, for an instance that an index names. */
+    public Instance require(long offset) {
+        Instance instance = get(offset);
+        if (instance == null) {
+            throw rows.damage("the row of instance " + offset + " is missing");
+        }
+        return instance;
+    }
+
+    /** Stores an unpacked instance, and takes over its payloads. */
+    void put(Instance instance) {
+        byte[] bytes = RowCodec.encode(instance);
+        all.insert(RowKey.of(instance.offset), bytes);
+        index(instance, RowTable::insert);
+        payloads.add(instance.offset, instance.blobs());
+        counts.count(instance, bytes.length, 1);
+    }
+
+    /** Undoes {@link #put}. */
+    Instance take(long offset) {
+        Instance instance = require(offset);
+        last = null;
+        all.delete(RowKey.of(offset));
+        index(instance, (table, key, _) -> table.delete(key));
+        payloads.remove(offset, instance.blobs());
+        counts.count(instance, lastBytes, -1);
+        return instance;
+    }
+
+    private interface Change {
+        void apply(RowTable table, RowKey key, byte[] value);
+    }
+
+    private void index(Instance instance, Change change) {
+        long offset = instance.offset;
+        Flow flow = instance.flow;
+        if (instance.isParked(OptionalInt.empty())) {
+            change.apply(parked, RowKey.of(offset), RowTable.NO_VALUE);
+        }
+        if (instance.phase == Phase.QUEUED) {
+            change.apply(queued, RowKey.of(offset), RowTable.NO_VALUE);
+        } else if (instance.phase == Phase.DELAYED) {
+            change.apply(delayed, new RowKey(instance.timeMs, 0, offset), RowTable.NO_VALUE);
+        }
+        if (flow != null && flow.wakeMs != Flow.NEVER) {
+            change.apply(timers, new RowKey(flow.wakeMs, 0, offset), RowTable.NO_VALUE);
+        }
+        if (instance.keyHash != InputEvent.NO_KEY) {
+            change.apply(keys, KeyIndex.key(instance), bytes(flow == null ? 0 : flow.keyCheck));
+        }
+        if (instance.inLane) {
+            toggleTail(instance);
+            if (instance.before >= 0) {
+                change.apply(links, KeyLanes.link(instance), RowTable.NO_VALUE);
+            }
+        }
+    }
+
+    private void toggleTail(Instance instance) {
+        RowKey key = new RowKey(instance.keyHash, 0, 0);
+        long old = tail(instance.keyHash);
+        long now = old ^ KeyLanes.share(instance);
+        if (old != 0) {
+            tails.delete(key);
+        }
+        if (now != 0) {
+            tails.insert(key, bytes(now));
+        }
+    }
+
+    /** Returns the combined {@link KeyLanes#share} of the rows of a key. */
+    long tail(long keyHash) {
+        byte[] value = counts.keys.mayHave(keyHash) ? tails.get(new RowKey(keyHash, 0, 0)) : null;
+        return value == null ? 0 : ByteBuffer.wrap(value).getLong();
+    }
+
+    /** Returns the offset of the row that directly follows an instance in its line, or -1. */
+    long behind(long offset) {
+        RowKey link = links.ceiling(new RowKey(offset, 0, 0), new RowKey(offset, 1, 0));
+        return link == null ? -1 : link.offset();
+    }
+
+    /** Returns the next entry of {@link #keys} with the same hash, or null. */
+    public @Nullable RowKey nextOfKey(RowKey from) {
+        return counts.keys.mayHave(from.first())
+                ? keys.ceiling(from, new RowKey(from.first(), Long.MAX_VALUE, 0))
+                : null;
+    }
+
+    long keyCheck(RowKey key) {
+        return ByteBuffer.wrap(keys.require(key)).getLong();
+    }
+
+    private static byte[] bytes(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    /** Removes all rows of a pipeline that is deleted. */
+    void drop() {
+        tables().forEach(RowTable::drop);
+        payloads.drop();
+    }
+
+    void write(ByteWriter out) {
+        tables().forEach(table -> table.write(out));
+        payloads.write(out);
+        counts.write(out);
+    }
+
+    void read(ByteReader in) {
+        tables().forEach(table -> table.read(in));
+        payloads.read(in);
+        counts.read(in, graphs);
+    }
+}

@@ -1,0 +1,199 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineEntry.Ordered;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalInt;
+
+/** Applies one order of an operator to its instance. */
+public final class OrderApplier {
+    private final Pipeline pipeline;
+    private final InstanceTable instances;
+    private final Instance instance;
+    private final Ordered entry;
+
+    OrderApplier(Pipeline pipeline, Ordered entry) {
+        this.pipeline = pipeline;
+        this.instances = pipeline.instances;
+        this.instance = pipeline.instance(entry.offset());
+        this.entry = entry;
+    }
+
+    void apply() {
+        entry.stage().ifPresent(instance::checkStage);
+        Invariant.check(
+                instance.phase.isEnded() == entry.order().takesEnded(),
+                "%s of an instance that is %s",
+                entry.order(),
+                instance.phase);
+        Invariant.check(
+                !instance.truncated || entry.order() == Order.CANCEL,
+                "instance %d cannot run without its event",
+                instance.offset);
+        switch (entry.order()) {
+            case COMPENSATE -> compensate();
+            case RETRY, RETRY_LATEST -> retry();
+            case CANCEL -> cancel();
+            case REDRIVE -> redrive();
+            case RERUN, RERUN_LATEST -> rerun();
+        }
+    }
+
+    private void retry() {
+        Invariant.check(
+                instance.isParked(entry.stage()),
+                "instance %d has no parked stage to retry",
+                instance.offset);
+        RevisionChange change =
+                new RevisionChange(
+                        instance,
+                        instance.graph,
+                        entry.order().isLatest() ? pipeline.graph() : instance.graph);
+        List<StageRun> remembered = new ArrayList<>();
+        BitSet anew = anew(instance, entry.order(), entry.stage());
+        for (StageRun run : instance.runs) {
+            if (run != null
+                    && run.has(StageRun.State.PARKED)
+                    && entry.stage().orElse(run.stage) == run.stage) {
+                if (anew.get(run.stage)) {
+                    pipeline.forget(run);
+                    if (run.tasks().stream().anyMatch(task -> task.lastingMarks() != 0)
+                            && change.keepsPlace(run.stage)) {
+                        remembered.add(run);
+                    }
+                } else {
+                    run.tasks().stream()
+                            .filter(item -> item.state == StageRun.State.PARKED)
+                            .forEach(item -> pipeline.change(item, StageRun.State.PENDING));
+                }
+                note(Note.Kind.RETRIED, run.stage, 0);
+            }
+        }
+        revise();
+        remembered.forEach(run -> remember(run, change.position(run.stage)));
+        if (instance.hops >= PipelineLimits.HOPS) {
+            instance.hops = 0; // the operator allows a further chain
+        }
+        if (!instance.isParked(OptionalInt.empty())) {
+            instances.parked.remove(instance);
+        }
+        pipeline.goOn(instance, entry.atMs());
+    }
+
+    /** Puts a forgotten run back, so that a cancellation still knows of its earlier attempts. */
+    private void remember(StageRun run, int stage) {
+        if (instance.flow != null) {
+            instance.runs[stage] = run;
+            run.stage = stage;
+            for (StageRun task : run.tasks()) {
+                task.stage = stage;
+                task.state = StageRun.State.PENDING;
+            }
+        }
+    }
+
+    /** Returns the stages of which a retry or a rerun keeps nothing. */
+    public static BitSet anew(Instance instance, Order order, OptionalInt stage) {
+        if (order.isRerun() && stage.isPresent()) {
+            return instance.graph.from(stage.getAsInt());
+        }
+        BitSet anew = new BitSet();
+        for (StageRun run : instance.runs) {
+            if (run != null && stage.orElse(run.stage) == run.stage) {
+                anew.set(run.stage, order.isRerun() || isAllParked(run));
+            }
+        }
+        return anew;
+    }
+
+    private static boolean isAllParked(StageRun run) {
+        return run.has(StageRun.State.PARKED)
+                && run.tasks().stream().allMatch(task -> task.state == StageRun.State.PARKED);
+    }
+
+    private void revise() {
+        Graph newest = pipeline.graph();
+        if (entry.order().isLatest() && !newest.equals(instance.graph)) {
+            new RevisionChange(instance, instance.graph, newest).apply(pipeline);
+            instances.note(
+                    instance,
+                    Note.of(
+                            entry.atMs(),
+                            Note.Kind.REVISED,
+                            entry.who().intern(),
+                            Long.toString(newest.revision())));
+        }
+    }
+
+    private void compensate() {
+        note(Note.Kind.COMPENSATING, Note.NO_STAGE, 0);
+        instance.requireFlow().cancelling = true;
+        FlowStep step = new FlowStep(pipeline, instance, entry.atMs());
+        instance.graph.flow.order.stream().filter(instance::cancels).forEach(step::stop);
+        // The compensation must not wait for a long back-off of the stage whose outcome it needs.
+        for (StageRun task : instance.tasks()) {
+            if (task.state == StageRun.State.READY
+                    && task.dueMs > entry.atMs()
+                    && instance.cancels(task.stage)) {
+                pipeline.queue(task).remove(task);
+                task.dueMs = 0;
+                pipeline.queue(task).add(task);
+            }
+        }
+        pipeline.goOn(instance, entry.atMs());
+    }
+
+    private void cancel() {
+        note(Note.Kind.CANCELLED, Note.NO_STAGE, 0);
+        pipeline.end(instance, Phase.CANCELLED, Pipeline.Count.CANCELLED, entry.atMs());
+    }
+
+    private void rerun() {
+        instances.move(instance, Phase.PARKED); // out of the history, before its size changes
+        BitSet anew = anew(instance, entry.order(), entry.stage());
+        for (StageRun run : instance.runs) {
+            if (run != null && anew.get(run.stage)) {
+                pipeline.forget(run);
+                pipeline.waits.rewind(
+                        instance, run.stage, entry.stage().equals(OptionalInt.of(run.stage)));
+            }
+        }
+        if (instance.flow != null
+                && entry.stage().stream().noneMatch(instance.graph.flow.recovering::get)) {
+            instance.flow.cancelling = false;
+        }
+        if (instance.flow != null && instance.flow.mailbox != null) {
+            instance.flow.mailbox.cancelAtMs = Flow.NEVER;
+        }
+        instance.run++;
+        instance.timeMs = 0;
+        note(Note.Kind.RERUN, entry.stage().orElse(Note.NO_STAGE), instance.run);
+        revise();
+        reopen();
+    }
+
+    /** The unfinished stages begin again in the same run, and so with their idempotency keys. */
+    private void redrive() {
+        instances.move(instance, Phase.PARKED); // out of the history, before its size changes
+        instance.timeMs = 0;
+        note(Note.Kind.REDRIVEN, Note.NO_STAGE, 0);
+        reopen();
+    }
+
+    private void reopen() {
+        pipeline.keys.add(instance);
+        instances.joinLane(instance);
+        instances.admit(instance);
+    }
+
+    private void note(Note.Kind kind, int stage, int attempt) {
+        instances.note(
+                instance, new Note(entry.atMs(), kind, stage, attempt, 0, entry.who().intern()));
+    }
+}

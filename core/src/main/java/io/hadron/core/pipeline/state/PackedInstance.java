@@ -1,0 +1,169 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.pipeline.model.FlowSizes;
+import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Packs the runs, the timeline and the mail of an instance that has no task, which halves its heap.
+ * The packed form is an array of the shared texts and log records that the instance names, followed
+ * by its bytes. The form is not stored.
+ */
+public final class PackedInstance {
+    private static final @Nullable StageRun[] NO_RUNS = {};
+
+    // A text is empty, follows in the bytes, or is named by its position in the array.
+    private static final int NO_TEXT = 0;
+    private static final int OWN_TEXT = 1;
+    private static final int NAMED = 2;
+
+    private final ByteWriter out = new ByteWriter();
+    private final List<Object> named = new ArrayList<>(4);
+    private final List<String> ownTexts = new ArrayList<>();
+
+    private PackedInstance() {}
+
+    /** Packs an instance, and returns an estimate of the heap for the packed form. */
+    static int pack(Instance instance) {
+        PackedInstance packer = new PackedInstance();
+        for (Note note : instance.notes) {
+            boolean shared =
+                    note.text().isEmpty()
+                            || note.text().equals(Note.NOT_KEPT)
+                            || (note.stage() >= 0 && note.attempt() == 0);
+            if (!shared) {
+                packer.ownTexts.add(note.text());
+            }
+        }
+        byte[] left = stagesLeft(instance).toByteArray();
+        packer.out.writeByte(left.length);
+        for (byte bits : left) {
+            packer.out.writeByte(bits);
+        }
+        Flow flow = instance.requireFlow();
+        FlowCodec.Writer writer =
+                new FlowCodec.Writer(packer.out, packer::text, packer::blob, true);
+        writer.mailbox(flow.mailbox);
+        writer.progress(instance);
+        packer.named.add(packer.out.toBytes());
+        flow.packed = packer.named.toArray();
+        flow.mailbox = null;
+        instance.runs = NO_RUNS;
+        instance.notes = Instance.NO_NOTES;
+        return FlowSizes.EMPTY_PACK + packer.out.size() + 4 * packer.named.size();
+    }
+
+    private void text(String text) {
+        if (text.isEmpty()) {
+            out.writeNumber(NO_TEXT);
+        } else if (ownTexts.contains(text)) {
+            out.writeNumber(OWN_TEXT);
+            out.writeText(text);
+        } else {
+            name(text.intern()); // a snapshot shares only its first texts
+        }
+    }
+
+    private void name(Object object) {
+        int position = named.lastIndexOf(object);
+        if (position < 0) {
+            position = named.size();
+            named.add(object);
+        }
+        out.writeNumber((long) NAMED + position);
+    }
+
+    private void blob(Blob blob) {
+        name(blob.span);
+        PipelineRecords.numbers(out, blob.at(), blob.size());
+    }
+
+    static void unpack(Instance instance) {
+        if (instance.runs.length == 0) {
+            read(instance);
+            instance.requireFlow().packed = null;
+        }
+    }
+
+    /** Returns the instance, or an unpacked copy. */
+    public static Instance readable(Instance instance) {
+        if (instance.runs.length > 0) {
+            return instance;
+        }
+        Instance copy =
+                new Instance(instance.offset, instance.graph, instance.keyHash, instance.root);
+        Flow flow = new Flow(instance.requireFlow().keyCheck);
+        flow.cancelling = instance.requireFlow().cancelling;
+        flow.packed = instance.requireFlow().packed;
+        flow.wants = instance.requireFlow().wants;
+        flow.wakeMs = instance.requireFlow().wakeMs;
+        copy.flow = flow;
+        copy.run = instance.run;
+        copy.hops = instance.hops;
+        copy.timeMs = instance.timeMs;
+        copy.inLane = instance.inLane;
+        copy.before = instance.before;
+        copy.identity = instance.identity;
+        copy.phase = instance.phase;
+        copy.startedMs = instance.startedMs;
+        copy.truncated = instance.truncated;
+        read(copy);
+        return copy;
+    }
+
+    /** Returns the stages that may still run, without unpacking. */
+    public static BitSet stagesLeft(Instance instance) {
+        if (instance.runs.length > 0) {
+            return new Outlook(instance).left();
+        }
+        byte[] bytes = bytes(instance);
+        return BitSet.valueOf(ByteBuffer.wrap(bytes, 1, bytes[0]));
+    }
+
+    /** Returns the mailbox for reading, without unpacking the runs. */
+    public static @Nullable Mailbox mailbox(Instance instance) {
+        return instance.runs.length > 0
+                ? instance.requireFlow().mailbox
+                : reader(instance).mailbox();
+    }
+
+    private static void read(Instance instance) {
+        FlowCodec.Reader reader = reader(instance);
+        instance.requireFlow().mailbox = reader.mailbox();
+        reader.progress(instance);
+    }
+
+    private static byte[] bytes(Instance instance) {
+        Object[] named = Objects.requireNonNull(instance.requireFlow().packed);
+        return (byte[]) named[named.length - 1];
+    }
+
+    private static FlowCodec.Reader reader(Instance instance) {
+        Object[] named = Objects.requireNonNull(instance.requireFlow().packed);
+        byte[] bytes = bytes(instance);
+        ByteReader in = new ByteReader(ByteBuffer.wrap(bytes).position(1 + bytes[0]));
+        Supplier<Object> next =
+                () -> {
+                    int number = in.readInt();
+                    return switch (number) {
+                        case NO_TEXT -> "";
+                        case OWN_TEXT -> in.readText();
+                        default -> named[number - NAMED];
+                    };
+                };
+        return new FlowCodec.Reader(
+                in,
+                () -> (String) next.get(),
+                () -> new Blob((PayloadTable.Span) next.get(), in.readInt(), in.readInt()),
+                true);
+    }
+}

@@ -1,0 +1,184 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.Note;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Moves an unpacked instance to the newest revision. Stages are paired by name. */
+public record RevisionChange(Instance instance, Graph from, Graph to) {
+    /**
+     * Returns why the progress of the instance does not fit, without the stages that begin anew; or
+     * null.
+     */
+    public @Nullable String misfit(BitSet anew) {
+        BitSet past = new BitSet();
+        for (int stage : from.flow.order.reversed()) {
+            if (past.get(stage) || (instance.runs[stage] != null && !anew.get(stage))) {
+                past.set(stage);
+                Arrays.stream(from.predecessors(stage)).forEach(past::set);
+            }
+        }
+        for (int stage : from.flow.order) {
+            String difference = past.get(stage) ? difference(stage) : null;
+            if (difference != null) {
+                return "revision " + to.revision() + " " + difference;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String difference(int stage) {
+        StageSpec old = from.stage(stage);
+        String passed = "the stage " + old.name() + ", which the instance has reached";
+        if (position(stage) < 0) {
+            return "lacks " + passed;
+        }
+        StageSpec now = to.stage(position(stage));
+        if ((old.await() == null) != (now.await() == null)
+                || !Objects.equals(old.each(), now.each())) {
+            return "changes 'await' or 'each' of " + passed;
+        }
+        if (!samePredecessors(old, now)) {
+            return "changes what comes before " + passed;
+        }
+        if (!old.outputs().equals(now.outputs())) {
+            return "changes the outputs of " + passed;
+        }
+        StageRun run = instance.runs[stage];
+        for (int output = 0; run != null && output < old.outputs().size(); output++) {
+            if (to.keeps(position(stage), output)
+                    && !from.keeps(stage, output)
+                    && !run.records(output).isEmpty()) {
+                return "needs the output "
+                        + old.name()
+                        + "."
+                        + old.outputs().get(output).name()
+                        + ", which revision "
+                        + from.revision()
+                        + " did not keep";
+            }
+        }
+        return null;
+    }
+
+    /** Tells whether a stage that had begun may begin at once in the new revision, with its key. */
+    public boolean keepsPlace(int stage) {
+        if (position(stage) < 0) {
+            return false;
+        }
+        StageSpec old = from.stage(stage);
+        StageSpec now = to.stage(position(stage));
+        return now.await() == null
+                && Objects.equals(old.each(), now.each())
+                && samePredecessors(old, now)
+                // A skipped stage before it may have to run in the new revision.
+                && from.flow.order.stream()
+                        .filter(earlier -> earlier != stage && from.from(earlier).get(stage))
+                        .allMatch(earlier -> difference(earlier) == null);
+    }
+
+    private static boolean samePredecessors(StageSpec old, StageSpec now) {
+        return same(old.after(), now.after())
+                && same(old.dependencies(), now.dependencies())
+                && same(old.uses(), now.uses())
+                && same(old.onFailure(), now.onFailure());
+    }
+
+    private static <T> boolean same(List<T> a, List<T> b) {
+        return a.containsAll(b) && b.containsAll(a);
+    }
+
+    int position(int stage) {
+        return to.spec().stageIndex(from.stage(stage).name());
+    }
+
+    /** The runs stay the same objects, so attempts at parallel stages go on. */
+    void apply(Pipeline pipeline) {
+        String misfit = misfit(new BitSet());
+        Invariant.check(misfit == null, "an instance moves although %s", String.valueOf(misfit));
+        pipeline.instances.heapBytes -= instance.heapBytes();
+        @Nullable StageRun[] runs = new StageRun[to.size()];
+        for (StageRun run : instance.runs) {
+            if (run != null) {
+                int stage = position(run.stage);
+                runs[stage] = run;
+                run.stage = stage;
+                run.tasks().forEach(task -> move(task, stage, pipeline.payloads));
+            }
+        }
+        instance.runs = runs;
+        instance.graph = to;
+        instance.notes =
+                Arrays.stream(instance.notes)
+                        .filter(note -> note.stage() < 0 || position(note.stage()) >= 0)
+                        .map(this::moved)
+                        .toArray(Note[]::new);
+        if (instance.flow != null) {
+            for (Mailbox.Mail mail : instance.flow.mail()) {
+                mail.matches = movedWaits(mail.matches);
+                mail.takenBy = movedWaits(mail.takenBy);
+            }
+        } else if (to.flow.isWorkflow) {
+            for (StageRun run : instance.tasks()) {
+                pipeline.queue(run).plainRuns -= StageQueue.plainRuns(run);
+            }
+            instance.flow = new Flow(0);
+            pipeline.resting.open(instance);
+        }
+        pipeline.instances.heapBytes += instance.heapBytes();
+        pipeline.setbacks.outputs().renumber(pipeline.id, instance.offset, this::position);
+        to.users++;
+        from.users--;
+        pipeline.dropUnusedGraphs();
+    }
+
+    private void move(StageRun task, int stage, PayloadTable payloads) {
+        task.stage = stage;
+        for (StageRun.Result result : task.results()) {
+            if (result.kept != null
+                    && !to.keeps(stage, result.output)
+                    && !to.shows(stage, result.output, result.kept.size())) {
+                payloads.release(result.kept);
+                result.kept = null;
+            }
+        }
+    }
+
+    private Note moved(Note note) {
+        return note.stage() < 0
+                ? note
+                : new Note(
+                        note.atMs(),
+                        note.kind(),
+                        position(note.stage()),
+                        note.attempt(),
+                        note.tookMs(),
+                        note.who(),
+                        note.text(),
+                        note.item());
+    }
+
+    /** An event does not count for a wait that has lost one of its types. */
+    private int movedWaits(int waits) {
+        int moved = 0;
+        for (int stage : from.flow.waits) {
+            int now = position(stage);
+            if ((waits & from.flow.bit(stage)) != 0
+                    && to.flow.bit(now) != 0
+                    && (instance.is(now, StageRun.State.DONE)
+                            || types(to, now).containsAll(types(from, stage)))) {
+                moved |= to.flow.bit(now);
+            }
+        }
+        return moved;
+    }
+
+    private static List<String> types(Graph graph, int stage) {
+        return Objects.requireNonNull(graph.stage(stage).await()).types();
+    }
+}

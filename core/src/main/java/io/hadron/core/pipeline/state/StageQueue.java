@@ -1,0 +1,131 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.pipeline.model.Mark;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * The unfinished runs of one stage of a pipeline, over all revisions. There is one queue for first
+ * attempts and retries, oldest event first.
+ */
+public final class StageQueue {
+    final TreeSet<StageRun> due = new TreeSet<>(StageQueue::byEvent);
+    final TreeSet<StageRun> later =
+            new TreeSet<>(
+                    Comparator.<StageRun>comparingLong(run -> run.dueMs)
+                            .thenComparing(StageQueue::byEvent));
+
+    /** Runs that are ready or taken. */
+    int active;
+
+    int parked;
+    long done;
+    long failed;
+    int awaiting;
+    long skipped;
+
+    /** Parked runs that may have had their effect. */
+    int uncertain;
+
+    /** Active and parked runs outside workflows. The heap of their instances lacks them. */
+    int plainRuns;
+
+    public NavigableSet<StageRun> due() {
+        return Collections.unmodifiableNavigableSet(due);
+    }
+
+    public NavigableSet<StageRun> later() {
+        return Collections.unmodifiableNavigableSet(later);
+    }
+
+    public int active() {
+        return active;
+    }
+
+    public int parked() {
+        return parked;
+    }
+
+    public long done() {
+        return done;
+    }
+
+    public long failed() {
+        return failed;
+    }
+
+    public int awaiting() {
+        return awaiting;
+    }
+
+    public long skipped() {
+        return skipped;
+    }
+
+    public int uncertain() {
+        return uncertain;
+    }
+
+    private static int byEvent(StageRun a, StageRun b) {
+        int order = Long.compare(a.instance.offset, b.instance.offset);
+        return order != 0 ? order : a.item - b.item;
+    }
+
+    /** Returns the number of runs that workers hold. */
+    public int inFlight() {
+        return active - due.size() - later.size();
+    }
+
+    /** Counts a run, and queues it if it is ready. */
+    void add(StageRun run) {
+        if (run.state == StageRun.State.READY) {
+            queue(run);
+        }
+        active += run.isActive() ? 1 : 0;
+        plainRuns += plainRuns(run);
+        awaiting += run.state == StageRun.State.WAITING ? 1 : 0;
+        parked += run.state == StageRun.State.PARKED ? 1 : 0;
+        uncertain += isParkedUncertain(run) ? 1 : 0;
+    }
+
+    /** Leaves out the level, which may rise while a run is counted. */
+    private static boolean isParkedUncertain(StageRun run) {
+        return run.state == StageRun.State.PARKED && run.attempts > 0 && !run.is(Mark.REJECTED);
+    }
+
+    static int plainRuns(StageRun run) {
+        return run.instance.flow == null && (run.isActive() || run.state == StageRun.State.PARKED)
+                ? 1
+                : 0;
+    }
+
+    public void queue(StageRun run) {
+        (run.dueMs > 0 ? later : due).add(run);
+    }
+
+    public void unqueue(StageRun run) {
+        if (run.state == StageRun.State.READY && run.lease == null && !due.remove(run)) {
+            later.remove(run);
+        }
+    }
+
+    /** Undoes {@link #add}, and ends the run's offer. */
+    void remove(StageRun run) {
+        unqueue(run);
+        run.lease = null;
+        active -= run.isActive() ? 1 : 0;
+        plainRuns -= plainRuns(run);
+        awaiting -= run.state == StageRun.State.WAITING ? 1 : 0;
+        parked -= run.state == StageRun.State.PARKED ? 1 : 0;
+        uncertain -= isParkedUncertain(run) ? 1 : 0;
+    }
+
+    /** Makes the runs due whose back-off is over. */
+    public void promote(long nowMs) {
+        while (!later.isEmpty() && later.first().dueMs <= nowMs) {
+            due.add(later.removeFirst());
+        }
+    }
+}

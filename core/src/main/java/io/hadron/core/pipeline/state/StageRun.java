@@ -1,0 +1,312 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.Mark;
+import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A stage of an instance, or one of its items, from the moment when it is ready. */
+public sealed class StageRun permits EachRun {
+    public enum State {
+        READY,
+        TAKEN,
+        PARKED,
+        DONE,
+        /** An item that begins when its instance runs. */
+        PENDING,
+        WAITING,
+        /** Given up, and left to the stages with {@code onFailure}. */
+        FAILED,
+        STOPPED,
+        /** Only derived, by {@link Outlook}. */
+        SKIPPED;
+
+        public boolean isEnded() {
+            return this == DONE || this == SKIPPED || isBroken();
+        }
+
+        public boolean isBroken() {
+            return this == FAILED || this == STOPPED;
+        }
+    }
+
+    private static final Result[] NO_RESULTS = {};
+
+    public final Instance instance;
+    int stage;
+    short item = PipelineEntry.Ref.NO_ITEM;
+
+    /** One bit for each output that was left out. */
+    char absent;
+
+    State state = State.READY;
+    int attempts;
+
+    /** The bits of {@link Mark}. */
+    char marks;
+
+    /** See {@link PipelineEntry.Extended}. */
+    int extraSeconds;
+
+    /** The run of the instance in which the stage became ready. */
+    int number;
+
+    /** When the stage became ready. */
+    long sinceMs;
+
+    /**
+     * The earliest time of the next attempt; while an attempt is taken, its start. For a wait, the
+     * wall time of its limit, or 0.
+     */
+    long dueMs;
+
+    /** The worker of the last attempt. */
+    String worker = "";
+
+    /** The outputs of a stage that is done. */
+    Result @Nullable [] results;
+
+    /** The leader's open offer. Like the flag, it is not part of the stored state. */
+    @Nullable Lease lease;
+
+    boolean offeredBefore;
+
+    /** Stands for the offer of a run to a worker. Each entry about the run ends it. */
+    public interface Lease {}
+
+    /**
+     * One record of an output: its place in the stream, and its bytes if a later stage needs them.
+     */
+    public static final class Result {
+        /** The offset of an output that is not in its stream yet. */
+        static final long ON_ITS_WAY = -1;
+
+        /**
+         * The offset of an output that is in its stream, at an offset that no leader has logged.
+         */
+        public static final long UNKNOWN = -2;
+
+        int output;
+        int partition;
+        long offset = ON_ITS_WAY;
+        @Nullable Blob kept;
+
+        public int output() {
+            return output;
+        }
+
+        public int partition() {
+            return partition;
+        }
+
+        public long offset() {
+            return offset;
+        }
+
+        public @Nullable Blob kept() {
+            return kept;
+        }
+    }
+
+    StageRun(Instance instance, int stage, long sinceMs) {
+        this.instance = instance;
+        this.stage = stage;
+        this.sinceMs = sinceMs;
+        this.number = instance.run;
+    }
+
+    public int stage() {
+        return stage;
+    }
+
+    public short item() {
+        return item;
+    }
+
+    public State state() {
+        return state;
+    }
+
+    public int attempts() {
+        return attempts;
+    }
+
+    public int extraSeconds() {
+        return extraSeconds;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    public long sinceMs() {
+        return sinceMs;
+    }
+
+    public long dueMs() {
+        return dueMs;
+    }
+
+    public String worker() {
+        return worker;
+    }
+
+    public @Nullable Lease lease() {
+        return lease;
+    }
+
+    public boolean wasOffered() {
+        return offeredBefore;
+    }
+
+    /** Notes the leader's offer, or its end. */
+    public void setLease(@Nullable Lease lease) {
+        this.lease = lease;
+    }
+
+    public void noteOffered() {
+        offeredBefore = true;
+    }
+
+    public StageSpec spec() {
+        return instance.graph.stage(stage);
+    }
+
+    public boolean hasAttemptsLeft() {
+        return attempts < spec().maxAttempts() && (!instance.cancels(stage) || needsOutcome());
+    }
+
+    public boolean is(Mark mark) {
+        return (marks & mark.bit) != 0;
+    }
+
+    void set(Mark mark, boolean on) {
+        marks = (char) (on ? marks | mark.bit : marks & ~mark.bit);
+    }
+
+    /** Tells whether the run may have had its effect, although it has no result. */
+    public boolean isUncertain() {
+        return instance.graph.rules.tracksUnknownOutcomes()
+                && state != State.DONE
+                && !is(Mark.REJECTED)
+                && (attempts > 0 || is(Mark.TRIED) || mayBeAtWorker());
+    }
+
+    /** Tells whether a worker may run an attempt that is not counted. */
+    public boolean mayBeAtWorker() {
+        return is(Mark.LENT) || is(Mark.INTERRUPTED);
+    }
+
+    /** Tells whether a cancellation must learn if the run had its effect. */
+    public boolean needsOutcome() {
+        return instance.graph.flow.needsOutcome(stage) && isUncertain();
+    }
+
+    /** Tells whether only a definite result ends the run, even after its last attempt. */
+    public boolean awaitsResult() {
+        return isUncertain()
+                && (spec().parksUnknown() || (instance.cancels(stage) && needsOutcome()));
+    }
+
+    /** Returns the marks that outlast a retry. */
+    char lastingMarks() {
+        return (char) ((isUncertain() ? Mark.TRIED.bit : 0) | (marks & Mark.WITHHELD.bit));
+    }
+
+    /** Tells whether the run is still part of a running instance. */
+    public boolean isCurrent() {
+        return instance.phase == Phase.RUNNING
+                && stage < instance.runs.length
+                && equals(instance.task(stage, item));
+    }
+
+    public boolean isActive() {
+        return state == State.READY || state == State.TAKEN;
+    }
+
+    public Result[] results() {
+        return results == null ? NO_RESULTS : results;
+    }
+
+    /** Returns the runs that the stage's queue counts: this one, or its items. */
+    public List<StageRun> tasks() {
+        return List.of(this);
+    }
+
+    /** Tells whether one of the {@link #tasks} has a state. */
+    public boolean has(State wanted) {
+        return state == wanted;
+    }
+
+    /** Tells whether later stages get the output. A list may be present and empty. */
+    public boolean gives(int output) {
+        return state == State.DONE && (absent & (1 << output)) == 0;
+    }
+
+    /** Returns the records of an output, in the order of the items. */
+    public List<Result> records(int output) {
+        List<Result> records = new ArrayList<>();
+        for (StageRun task : tasks()) {
+            for (Result result : task.results()) {
+                if (result.output == output) {
+                    records.add(result);
+                }
+            }
+        }
+        return records;
+    }
+
+    /** Returns the line for the end of the attempt. */
+    Note ended(Note.Kind kind, long atMs, long tookMs, String text) {
+        return new Note(atMs, kind, stage, attempts, tookMs, worker, text, item);
+    }
+
+    Note note(Note.Kind kind, long atMs, String text) {
+        return new Note(atMs, kind, stage, attempts, 0, "", text, item);
+    }
+
+    void replaceBlobs(UnaryOperator<Blob> replacement) {
+        for (Result result : results()) {
+            if (result.kept != null) {
+                result.kept = replacement.apply(result.kept);
+            }
+        }
+    }
+
+    /** Returns the id of a record that this task makes, or null. Part of the stored format. */
+    @Nullable UUID recordId(Pipeline pipeline, String record) {
+        EventIdentity event = instance.identity;
+        if (event == null) {
+            long salt = pipeline.keyForms.salt();
+            if (salt == 0) {
+                return null;
+            }
+            event = new EventIdentity(salt, null);
+        }
+        String cause =
+                event.work() != null
+                        ? event.work().toString()
+                        : event.origin() + "/" + instance.offset;
+        String name =
+                pipeline.name
+                        + "@"
+                        + cause
+                        + "#"
+                        + number
+                        + "/"
+                        + spec().name()
+                        + "/"
+                        + item
+                        + "/"
+                        + record;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+}

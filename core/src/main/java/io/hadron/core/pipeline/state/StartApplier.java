@@ -1,0 +1,122 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.PipelineEntry.Reading;
+import io.hadron.core.pipeline.model.PipelineEntry.Started;
+import io.hadron.core.pipeline.model.PipelineEntry.Woken;
+import io.hadron.core.pipeline.model.PipelineLimits;
+
+/** Applies the entries that start instances and end their delays. */
+final class StartApplier {
+    private final PayloadTable payloads;
+
+    StartApplier(PayloadTable payloads) {
+        this.payloads = payloads;
+    }
+
+    void started(Pipeline pipeline, Started entry) {
+        Invariant.check(
+                entry.reading() == Reading.READ || entry.events().isEmpty(),
+                "events at offset %d, which was not read",
+                entry.from());
+        boolean belowHead = entry.from() < pipeline.input.head;
+        if (belowHead && entry.reading() == Reading.READ && pipeline.waits.listens()) {
+            long known = pipeline.input.rereadFrom;
+            pipeline.input.rereadFrom = known < 0 ? entry.from() : Math.min(known, entry.from());
+        }
+        pipeline.input.pass(entry.from(), entry.to());
+        switch (entry.reading()) {
+            case READ -> {
+                // Events below the head had their instances in a backup, or came before the rule.
+                boolean unique = !belowHead && pipeline.graph().spec().unique();
+                for (InputEvent event : entry.events()) {
+                    boolean repeated = isRepeated(pipeline, event, entry.atMs());
+                    if (unique
+                            && (repeated
+                                    || pipeline.input.isDuplicate(event.offset())
+                                    || pipeline.keys.isOpen(event.keyHash(), event.keyCheck()))) {
+                        Blob _ = payloads.next(event.size());
+                        pipeline.count(Pipeline.Count.DUPLICATES, 1);
+                    } else {
+                        start(pipeline, event, entry.atMs());
+                    }
+                }
+            }
+            case UNDECIDED -> pipeline.input.undecided.put(entry.from(), entry.to());
+            case LOST -> pipeline.count(Pipeline.Count.LOST, entry.to() - entry.from());
+        }
+        pipeline.input.forgetPassedDuplicates();
+    }
+
+    private static boolean isRepeated(Pipeline pipeline, InputEvent event, long atMs) {
+        PipelineSpec spec = pipeline.graph().spec();
+        return spec.unique()
+                && !pipeline.triggerIds.add(
+                        event, atMs, spec.events().dedupeOrDefault().toMillis());
+    }
+
+    private void start(Pipeline pipeline, InputEvent event, long atMs) {
+        Instance instance =
+                new Instance(
+                        event.offset(),
+                        pipeline.graph(),
+                        event.keyHash(),
+                        payloads.hold(payloads.next(event.size())));
+        instance.startedMs = atMs;
+        instance.identity = pipeline.keyForms.identify(event);
+        instance.hops = (short) event.hops();
+        instance.truncated = event.truncated();
+        instance.timeMs = event.dueMs();
+        instance.phase = Phase.PARKED;
+        instance.graph.users++;
+        instance.flow = instance.graph.flow.isWorkflow ? new Flow(event.keyCheck()) : null;
+        pipeline.instances.add(instance);
+        pipeline.keys.add(instance);
+        pipeline.resting.open(instance);
+        if (!pipeline.rules.delayedEventsFreeTheirKey() || event.dueMs() == 0) {
+            pipeline.instances.joinLane(instance);
+        }
+        pipeline.count(Pipeline.Count.STARTED, 1);
+        // Neither case goes to the dead letters: a ring of pipelines could lead the letter back.
+        if (event.truncated()) {
+            parkAtStart(pipeline, instance, Note.EVENT_NOT_KEPT);
+        } else if (event.hops() >= PipelineLimits.HOPS) {
+            parkAtStart(
+                    pipeline,
+                    instance,
+                    "the event has passed "
+                            + event.hops()
+                            + " pipelines, which may feed each other without end");
+        } else {
+            pipeline.instances.admit(instance);
+        }
+    }
+
+    private static void parkAtStart(Pipeline pipeline, Instance instance, String reason) {
+        for (int stage = 0; stage < instance.runs.length; stage++) {
+            if (instance.canBegin(stage)) {
+                StageRun run = new StageRun(instance, stage, instance.startedMs);
+                instance.runs[stage] = run;
+                pipeline.park(run, instance.startedMs, reason);
+            }
+        }
+    }
+
+    void woken(Pipeline pipeline, Woken entry) {
+        InstanceTable instances = pipeline.instances;
+        Invariant.check(
+                instances.nextWakeMs() <= entry.dueMs(), "no delay ends by %d", entry.dueMs());
+        for (int left =
+                        pipeline.rules.spillsInstances()
+                                ? PipelineLimits.FETCHED
+                                : Integer.MAX_VALUE;
+                left > 0 && instances.nextWakeMs() <= entry.dueMs();
+                left--) {
+            instances.wake(instances.fetchDelayed());
+        }
+    }
+}

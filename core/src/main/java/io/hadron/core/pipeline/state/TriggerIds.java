@@ -1,0 +1,288 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.pipeline.model.CopyItem;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.Lists;
+import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.rows.Rows;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The triggers that a pipeline with {@code unique} has read, as eight bytes each. They lie in
+ * sorted segments, which are forgotten as a whole. Part of the stored format.
+ */
+public final class TriggerIds {
+    /**
+     * A segment spans this part of {@code dedupe}, and so an id is kept at most that much longer.
+     */
+    private static final int SEGMENTS = 32;
+
+    private static final int SEGMENT_BYTES = 64;
+
+    /** The last one is open: it may grow, and has no row. */
+    private final Deque<IdSegment> segments = new ArrayDeque<>();
+
+    /** The first segments of an unfinished round of a copy. Each has a row. */
+    private final List<IdSegment> staged = new ArrayList<>(0);
+
+    private final IdShelf shelf;
+    private long evictedMs;
+
+    TriggerIds(Rows rows) {
+        this.shelf = new IdShelf(rows);
+    }
+
+    /**
+     * Remembers a trigger, and returns false if it is known. The key counts too, so a producer that
+     * gives two orders one id loses neither.
+     */
+    boolean add(InputEvent trigger, long atMs, long dedupeMs) {
+        if (trigger.id() == 0) {
+            return true;
+        }
+        if (has(trigger.id(), trigger.keyCheck())) {
+            return false;
+        }
+        IdSegment last = segments.peekLast();
+        if (last == null
+                || last.size == IdSegment.MOST_IDS
+                || atMs - last.firstMs > dedupeMs / SEGMENTS) {
+            last = new IdSegment(atMs);
+            append(last);
+        }
+        if (trigger.keyHash() != InputEvent.NO_KEY) {
+            last.noteKey(trigger.keyHash());
+        }
+        shelf.insert(last, trigger.id() ^ trigger.keyCheck());
+        last.lastMs = atMs;
+        return true;
+    }
+
+    private void append(IdSegment segment) {
+        segments.add(segment);
+        shelf.add(segment);
+    }
+
+    /** See {@code PipelineEntry.IdsClosed}. */
+    void closeNewest() {
+        append(new IdSegment(segments.getLast().lastMs));
+    }
+
+    /** See {@code PipelineEntry.IdsForgotten}. */
+    void forgetOldest(boolean early) {
+        IdSegment oldest = segments.remove();
+        shelf.remove(oldest);
+        evictedMs = early ? oldest.lastMs : evictedMs;
+    }
+
+    /** Reads the disk if ids have left the heap. */
+    public boolean has(long id, long keyCheck) {
+        return shelf.has(id ^ keyCheck);
+    }
+
+    /** Tells whether publishers choose another partition for the key of a remembered trigger. */
+    public boolean hasGuests(int partition, int partitions) {
+        return segments.stream().anyMatch(each -> each.hasGuests(partition, partitions));
+    }
+
+    public boolean isEmpty() {
+        return segments.isEmpty();
+    }
+
+    /** Returns when the oldest segment got its last id. */
+    public long oldestMs() {
+        return segments.element().lastMs;
+    }
+
+    /** Returns when the newest id was read that was forgotten for lack of heap, or 0. */
+    public long evictedMs() {
+        return evictedMs;
+    }
+
+    public long heapBytes() {
+        return shelf.heapBytes() + (long) SEGMENT_BYTES * (segments.size() + staged.size());
+    }
+
+    /** Returns the heap for the open segment, which no checkpoint can free. */
+    public long openBytes() {
+        return isEmpty() ? 0 : IdShelf.ID_BYTES * segments.getLast().size;
+    }
+
+    /** Tells whether ids have begun to leave the heap, so that further ones take disk. */
+    public boolean exceedHeap() {
+        return shelf.hasIndex();
+    }
+
+    public void write(ByteWriter out) {
+        out.writeNumber(evictedMs);
+        Lists.write(out, segments, segment -> segment.write(out));
+    }
+
+    void read(ByteReader in) {
+        evictedMs = in.readNumber();
+        Lists.each(in, () -> append(IdSegment.read(in)));
+    }
+
+    // ------------------------------------------------------------------ rows
+
+    /** Estimates the changed rows that would bring the ids within their part of the heap. */
+    long dueBytes() {
+        return shelf.dueBytes(segments.peekLast());
+    }
+
+    /** Returns the part of {@link #dueBytes} that ids have caused since the {@link #mark}. */
+    long grownBytes() {
+        return shelf.grownBytes(segments.peekLast());
+    }
+
+    void mark() {
+        shelf.mark();
+    }
+
+    boolean mayRead() {
+        return shelf.mayRead(segments.peekLast());
+    }
+
+    void shelve() {
+        shelf.shelve(segments.peekLast());
+    }
+
+    void unshelve() {
+        segments.forEach(shelf::fetch);
+        staged.forEach(shelf::fetch);
+        shelf.drop();
+    }
+
+    /** Deletes the rows of a deleted pipeline. */
+    void drop() {
+        shelf.drop();
+    }
+
+    public void writeWithRows(ByteWriter out) {
+        out.writeNumber(evictedMs);
+        shelf.write(out);
+        Lists.write(out, segments, segment -> shelf.writeSegment(out, segment));
+        if (shelf.hasRows()) {
+            Lists.write(out, staged, segment -> shelf.writeSegment(out, segment));
+        }
+    }
+
+    void readWithRows(ByteReader in) {
+        evictedMs = in.readNumber();
+        shelf.read(in);
+        Lists.each(in, () -> append(shelf.readSegment(in)));
+        if (shelf.hasRows()) {
+            Lists.each(in, () -> stage(shelf.readSegment(in)));
+        }
+        mark();
+    }
+
+    // ------------------------------------------------------------------ copies
+
+    /** The segments that a copy has. */
+    public static final class Sent {
+        private List<IdSegment> segments = List.of();
+        private int lastSize;
+        private final Deque<IdSegment> unread = new ArrayDeque<>();
+
+        /** Gives up the segments whose writers have not run. */
+        public void close() {
+            unread.forEach(segment -> segment.readers--);
+            unread.clear();
+        }
+    }
+
+    /** The range of its segments that a copy keeps. Those of the round follow them. */
+    public record Kept(int from, int count, long evictedMs) {
+        public void write(ByteWriter out) {
+            PipelineRecords.numbers(out, from, count, evictedMs);
+        }
+
+        public static Kept read(ByteReader in) {
+            return new Kept(in.readInt(), in.readInt(), in.readNumber());
+        }
+    }
+
+    public boolean differFrom(Sent sent) {
+        return !sent.segments.equals(List.copyOf(segments))
+                || (!isEmpty() && segments.getLast().size != sent.lastSize);
+    }
+
+    /**
+     * Passes on a writer for each segment that the copy lacks. A writer may run later, once, even
+     * if its segment is forgotten by then.
+     */
+    public Kept export(Sent sent, Consumer<Consumer<ByteWriter>> lacking) {
+        List<IdSegment> old = sent.segments;
+        if (!old.isEmpty() && old.getLast().size != sent.lastSize) {
+            old = old.subList(0, old.size() - 1);
+        }
+        List<IdSegment> now = List.copyOf(segments);
+        int from = now.isEmpty() ? 0 : Math.max(0, old.indexOf(now.getFirst()));
+        int kept = 0;
+        while (kept < Math.min(now.size(), old.size() - from)
+                && now.get(kept).equals(old.get(from + kept))) {
+            kept++;
+        }
+        for (IdSegment segment : now.subList(kept, now.size())) {
+            // Only the last segment still changes.
+            IdSegment fixed = segment.equals(now.getLast()) ? segment.copy() : segment;
+            fixed.readers++;
+            sent.unread.add(fixed);
+            lacking.accept(out -> {
+                shelf.readable(fixed).write(out);
+                sent.unread.remove(fixed);
+                fixed.readers--;
+            });
+        }
+        sent.segments = now;
+        sent.lastSize = now.isEmpty() ? 0 : now.getLast().size;
+        return new Kept(from, kept, evictedMs);
+    }
+
+    /** Takes a segment of an unfinished round, so that it can leave the heap. */
+    void stage(IdSegment segment) {
+        segment.staged = true;
+        staged.add(segment);
+        shelf.add(segment);
+        shelf.store(segment);
+    }
+
+    /** Undoes {@link #stage}. */
+    List<ByteBuffer> takeStaged() {
+        List<ByteBuffer> all =
+                staged.stream().map(each -> CopyItem.encode(shelf.readable(each)::write)).toList();
+        dropStaged();
+        return all;
+    }
+
+    void dropStaged() {
+        staged.forEach(shelf::remove);
+        staged.clear();
+    }
+
+    /** Ends a round. The kept segments are followed by the staged ones, and then by the rest. */
+    void endRound(Kept kept, List<IdSegment> rest) {
+        for (int i = 0; i < kept.from && !isEmpty(); i++) {
+            shelf.remove(segments.removeFirst());
+        }
+        while (segments.size() > kept.count) {
+            shelf.remove(segments.removeLast());
+        }
+        staged.forEach(segment -> segment.staged = false);
+        segments.addAll(staged);
+        staged.clear();
+        rest.forEach(this::append);
+        if (!isEmpty()) {
+            shelf.fetch(segments.getLast());
+        }
+        evictedMs = kept.evictedMs;
+    }
+}

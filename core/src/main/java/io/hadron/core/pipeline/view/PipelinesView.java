@@ -1,0 +1,187 @@
+package io.hadron.core.pipeline.view;
+
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Ref;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineRules;
+import io.hadron.core.pipeline.state.FlowInputs;
+import io.hadron.core.pipeline.state.Instance;
+import io.hadron.core.pipeline.state.InstanceRows;
+import io.hadron.core.pipeline.state.OutputLane;
+import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.StageRun;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pipelines of a partition, for reading. A leader's view includes entries that are not
+ * committed.
+ */
+public final class PipelinesView {
+    private final PipelineState state;
+    private final WorkerTable crews;
+
+    /** A task that is live, with its stage as its revision declares it. */
+    public record Held(Ref ref, StageSpec spec, long keyHash, boolean workflow) {
+        public Held(Ref ref, StageRun run) {
+            this(ref, run.spec(), run.instance.keyHash, run.instance.flow() != null);
+        }
+    }
+
+    public PipelinesView(PipelineState state, WorkerTable crews) {
+        this.state = state;
+        this.crews = crews;
+    }
+
+    /**
+     * Tells whether the partition has ever had a pipeline. If not, the machine has nothing to
+     * store.
+     */
+    public boolean isUsed() {
+        return state.isUsed();
+    }
+
+    /** Tells whether the rules of feature level 13 apply. */
+    public boolean isSafeguarded() {
+        return state.rules().isAtLeast(PipelineRules.OUTCOMES);
+    }
+
+    /** Returns the ids of all pipelines, ascending. */
+    public Set<ObjectId> ids() {
+        return Collections.unmodifiableSet(state.pipelines().keySet());
+    }
+
+    /** Returns a pipeline, or null if it does not exist. */
+    public @Nullable PipelineView pipeline(ObjectId id) {
+        Pipeline pipeline = state.pipelines().get(id);
+        return pipeline == null ? null : new PipelineView(pipeline, state.outputs, crews);
+    }
+
+    /** Returns the limit that the outputs of a task of a workflow would exceed, or null. */
+    public @Nullable String excess(Held held, List<PipelineEntry.Piece> pieces) {
+        Ref ref = held.ref();
+        return FlowInputs.excess(
+                Objects.requireNonNull(
+                        state.require(ref.pipeline())
+                                .readTask(ref.offset(), held.spec().name(), ref.item())),
+                pieces);
+    }
+
+    /** Returns a parked task that takes a worker, or null. */
+    public @Nullable Held parked(ObjectId id, long offset, String stage, int item) {
+        Pipeline pipeline = state.require(id);
+        StageRun run = pipeline.readTask(offset, stage, item);
+        return run == null || run.state() != StageRun.State.PARKED || run.spec().await() != null
+                ? null
+                : new Held(pipeline.ref(run), run);
+    }
+
+    /** Returns the number of tasks whose end the workers have not reported. */
+    public int heldTasks() {
+        return crews.heldTasks();
+    }
+
+    public boolean hasOutputs() {
+        return !state.outputs.busy().isEmpty();
+    }
+
+    /** Returns the lanes that have batches to send. */
+    public List<OutputLane> lanes() {
+        return List.copyOf(state.outputs.busy().values());
+    }
+
+    /** Tells whether all outputs of a stage are in their streams. */
+    public boolean isPlaced(Ref ref, List<TargetPartition> targets) {
+        for (TargetPartition target : targets) {
+            OutputLane lane = state.outputs.busy().get(target);
+            if (lane != null
+                    && lane.batches().stream()
+                            .flatMap(batch -> batch.outputs().stream())
+                            .anyMatch(output -> output.ref().equals(ref))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Returns instances whose payloads keep a large and mostly unused part of the log from being
+     * trimmed; at most {@code most}.
+     */
+    public List<PayloadMove> toMove(long slackBytes, int most) {
+        long below = state.payloads.moveBelow(slackBytes);
+        List<PayloadMove> moves = new ArrayList<>();
+        for (Pipeline pipeline : below == 0 ? List.<Pipeline>of() : state.pipelines().values()) {
+            addRows(pipeline, below, most, moves);
+            for (Instance instance : pipeline.instances.resident().values()) {
+                // The event is the oldest payload of an instance.
+                if (instance.root().logOffset() >= 0
+                        && instance.root().logPosition() < below
+                        && moves.size() < most) {
+                    moves.add(new PayloadMove(pipeline.id, instance.offset, instance.blobs()));
+                }
+            }
+        }
+        return moves;
+    }
+
+    private static void addRows(Pipeline pipeline, long below, int most, List<PayloadMove> moves) {
+        InstanceRows rows = pipeline.instances.rows;
+        var offsets = rows.payloads.below(below).iterator();
+        for (int left = PipelineLimits.FETCHED;
+                left > 0 && moves.size() < most && offsets.hasNext(); ) {
+            Instance instance = rows.require(offsets.nextLong());
+            moves.add(new PayloadMove(pipeline.id, instance.offset, instance.blobs()));
+            left -= 1 + moves.getLast().blobs().size() / PipelineLimits.RECORDS_PER_FETCH;
+        }
+    }
+
+    /** Tells whether work that changes many instances must wait until a checkpoint is written. */
+    public boolean isCrowded() {
+        return state.shelving.isCrowded();
+    }
+
+    /**
+     * Estimates the heap that resting instances and changed rows have taken since the last
+     * checkpoint.
+     */
+    public long grownBytes() {
+        return state.shelving.grownBytes();
+    }
+
+    /** Tells whether the time limits of a pipeline must wait until its outputs are placed. */
+    public boolean awaitsOutputs(ObjectId id) {
+        return state.shelving.awaitsOutputs(state.require(id));
+    }
+
+    /** Tells whether a step, a replay or a snapshot may read the disk. */
+    public boolean mayReadRows() {
+        return state.shelving.mayRead();
+    }
+
+    /** Returns the sum of {@link PipelineView#rows}. */
+    public long rows() {
+        long count = 0;
+        for (Pipeline pipeline : state.pipelines().values()) {
+            count += pipeline.instances.rows.size();
+        }
+        return count;
+    }
+
+    /** Returns the sum of {@link PipelineView#rowBytes}. */
+    public long rowBytes() {
+        long bytes = 0;
+        for (Pipeline pipeline : state.pipelines().values()) {
+            bytes += pipeline.instances.rows.diskBytes();
+        }
+        return bytes;
+    }
+}
