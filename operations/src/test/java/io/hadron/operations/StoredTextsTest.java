@@ -3,7 +3,7 @@ package io.hadron.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.admin.InstanceInfo;
-import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.operations.StoredTexts.StepCause;
 import io.hadron.operations.backup.format.Coverage;
 import java.time.Duration;
@@ -29,17 +29,17 @@ class StoredTextsTest {
     void reasonsInTimelines() {
         assertCause(
                 StepCause.EVENT_NOT_KEPT,
-                Note.EVENT_NOT_KEPT,
+                TimelineNote.EVENT_NOT_KEPT,
                 "the event is larger than 1 MiB; it can only be cancelled");
         assertCause(
                 StepCause.AWAITED_EVENT_NOT_KEPT,
-                Note.AWAITED_EVENT_NOT_KEPT,
+                TimelineNote.AWAITED_EVENT_NOT_KEPT,
                 "the awaited event is larger than 1 MiB");
         assertCause(
                 StepCause.WAIT_WITHOUT_KEY,
-                Note.WAIT_WITHOUT_KEY,
+                TimelineNote.WAIT_WITHOUT_KEY,
                 "the instance's event has no key, so no event can end this wait");
-        assertThat(causeOf("", Note.NOT_KEPT)).isNull();
+        assertThat(causeOf("", TimelineNote.NOT_KEPT)).isNull();
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.hadron.core.pipeline.decide.EventInput;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventMessage;
 import java.nio.ByteBuffer;
@@ -90,8 +90,8 @@ final class EventExchange {
             siblings.note(
                     describe(
                             event.keyHash() == InputEvent.NO_KEY
-                                    ? Stray.Kind.KEYLESS
-                                    : Stray.Kind.UNCLAIMED,
+                                    ? StrayEventReport.Kind.KEYLESS
+                                    : StrayEventReport.Kind.UNCLAIMED,
                             read.bytes(),
                             producerId));
         }
@@ -112,12 +112,14 @@ final class EventExchange {
             hold(siblings.own);
         }
         if (view.graph().spec().unique() && view.strays().hasInstance(event.offset())) {
-            probes.started(event, () -> describe(Stray.Kind.TWIN, bytes, producerId), view);
+            probes.started(
+                    event, () -> describe(StrayEventReport.Kind.TWIN, bytes, producerId), view);
         }
     }
 
-    private Stray describe(Stray.Kind kind, ByteBuffer bytes, long producerId) {
-        Stray stray =
+    private StrayEventReport describe(
+            StrayEventReport.Kind kind, ByteBuffer bytes, long producerId) {
+        StrayEventReport stray =
                 StrayRecords.describe(kind, Events.record(bytes), producerId, siblings.wallMs());
         Events.forget();
         return stray;

@@ -8,9 +8,9 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.state.Blob;
-import io.hadron.core.pipeline.state.Output;
 import io.hadron.core.pipeline.state.OutputLane;
+import io.hadron.core.pipeline.state.PayloadRef;
+import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
@@ -127,7 +127,7 @@ final class Events {
         return new InputEvent(record.offset(), hash(key), 0, 0, false, 0, check(key), id(record));
     }
 
-    /** Returns the record of {@link Blob#TIMEOUT}. */
+    /** Returns the record of {@link PayloadRef#TIMEOUT}. */
     static ByteBuffer timeout() {
         return BatchBuilder.single(0, null, "{}".getBytes(StandardCharsets.UTF_8), List.of());
     }
@@ -225,7 +225,7 @@ final class Events {
             ByteBuffer room) {
         BatchBuilder builder = BUILDER.get().begin(room);
         for (int i = 0; i < payloads.size(); i++) {
-            Output output = batch.outputs().get(i);
+            PendingOutput output = batch.outputs().get(i);
             RecordView record = record(payloads.get(i));
             // A stream that deletes by age would delete the copy of an old event at once.
             long timestamp = output.letter() == null ? record.timestamp() : nowMs;
@@ -245,8 +245,8 @@ final class Events {
     }
 
     private static List<RecordHeader> headers(
-            Output output, RecordView record, PartitionPlace place) {
-        Output.Letter letter = output.letter();
+            PendingOutput output, RecordView record, PartitionPlace place) {
+        PendingOutput.Letter letter = output.letter();
         List<RecordHeader> headers = new ArrayList<>(record.headers());
         headers.removeIf(header ->
                 header.key().equals(ReservedHeaders.HOPS)

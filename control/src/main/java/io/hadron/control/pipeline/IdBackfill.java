@@ -4,7 +4,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.PipelineEntry.EventId;
 import io.hadron.core.pipeline.model.PipelineEntry.Identified;
-import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.ErrorCode;
@@ -38,14 +38,14 @@ final class IdBackfill {
         }
         busy = true;
         List<Long> owners = new ArrayList<>();
-        List<Blob> events = new ArrayList<>();
+        List<PayloadRef> events = new ArrayList<>();
         Iterator<InstanceView> instances = view.instances(from, false).iterator();
         long bytes = 0;
         for (int i = 0;
                 i < INSTANCES_PER_ROUND && bytes < BYTES_PER_ROUND && instances.hasNext();
                 i++) {
             InstanceView instance = instances.next();
-            for (Blob event : instance.unidentifiedEvents()) {
+            for (PayloadRef event : instance.unidentifiedEvents()) {
                 owners.add(instance.offset());
                 events.add(event);
                 bytes += event.size();

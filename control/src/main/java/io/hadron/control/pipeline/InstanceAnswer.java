@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
-import io.hadron.core.pipeline.view.StageKey;
+import io.hadron.core.pipeline.view.StageKeyBuilder;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordView;
@@ -33,11 +33,11 @@ final class InstanceAnswer {
 
     private final PipelineWriter writer;
     private final InstancesResponse.Builder response;
-    private final List<Blob> roots = new ArrayList<>();
+    private final List<PayloadRef> roots = new ArrayList<>();
     private final List<Kept> kept = new ArrayList<>();
     private long keptBytes;
 
-    private record Kept(InstanceValue.Builder value, Blob blob) {}
+    private record Kept(InstanceValue.Builder value, PayloadRef blob) {}
 
     InstanceAnswer(PipelineWriter writer, InstancesResponse.Builder response) {
         this.writer = writer;
@@ -87,7 +87,7 @@ final class InstanceAnswer {
                     .map(String::valueOf)
                     .distinct()
                     .forEach(stage::addInputs);
-            StageKey key = Objects.requireNonNull(view.key(instance.offset(), spec.name()));
+            StageKeyBuilder key = Objects.requireNonNull(view.key(instance.offset(), spec.name()));
             if (work.item() >= 0) {
                 stage.setIndex(work.item());
             }
@@ -143,7 +143,7 @@ final class InstanceAnswer {
     /** A value with a place, but without a record and a reason, is left to the client. */
     private void locate(InstanceValue.Builder value, InstanceView.Value record) {
         value.setPartition(record.partition()).setOffset(record.offset());
-        Blob blob = record.kept();
+        PayloadRef blob = record.kept();
         if (blob != null && keptBytes < ShownValues.ALL_BYTES) {
             keptBytes += Math.min(blob.size(), ShownValues.VALUE_BYTES);
             kept.add(new Kept(value, blob));

@@ -8,11 +8,11 @@ import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.OrderGiven;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
-import io.hadron.core.pipeline.decide.Resolution;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.decide.TaskResolution;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.view.InstanceFinder;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -113,15 +113,16 @@ record InstanceOrder(
                                 who)));
     }
 
-    private Resolution resolution(int item) throws OutputChecks.Refused {
+    private TaskResolution resolution(int item) throws OutputChecks.Refused {
         TaskReport result = request.getResult();
         if (result.getKind() == TaskReportKind.TASK_REJECT) {
-            return new Resolution.Rejected(result.getReason());
+            return new TaskResolution.Rejected(result.getReason());
         }
         PipelinesView.Held parked =
                 writer.view.parked(id(), request.getOffset(), request.getStage(), item);
         if (parked == null) {
-            return new Resolution.Done(0, List.of(), List.of()); // the machine names the obstacle
+            return new TaskResolution.Done(
+                    0, List.of(), List.of()); // the machine names the obstacle
         }
         return new OutputChecks(writer, parked, result)
                 .result(
@@ -181,13 +182,14 @@ record InstanceOrder(
             case RETRY, RETRY_LATEST -> false;
             case RERUN, RERUN_LATEST -> instance.run() != request.getRun();
             case REDRIVE ->
-                    instance.phase() != Phase.DEAD_LETTERED
+                    instance.phase() != InstancePhase.DEAD_LETTERED
                             && instance.notes().stream()
-                                    .anyMatch(note -> note.kind() == Note.Kind.REDRIVEN);
-            case CANCEL -> instance.phase() == Phase.CANCELLED;
+                                    .anyMatch(note -> note.kind() == TimelineNote.Kind.REDRIVEN);
+            case CANCEL -> instance.phase() == InstancePhase.CANCELLED;
             case COMPENSATE ->
                     instance.isCancelling()
-                            || (instance.phase() == Phase.CANCELLED && !instance.canCompensate());
+                            || (instance.phase() == InstancePhase.CANCELLED
+                                    && !instance.canCompensate());
         };
     }
 

@@ -1,7 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.KeyProbe;
@@ -50,14 +50,14 @@ final class KeyProbes {
     }
 
     /** A trigger has started an instance in a pipeline with {@code unique}. */
-    void started(InputEvent event, Supplier<Stray> stray, PipelineView view) {
+    void started(InputEvent event, Supplier<StrayEventReport> stray, PipelineView view) {
         follow(view);
         int home = InputEvent.partition(event.keyHash(), partitions);
         if (home != siblings.own) {
             hasGuests = true;
             add(home, event.keyHash(), event.keyCheck(), event.id(), stray.get());
         } else if (!hosts.isEmpty()) {
-            Stray described = stray.get();
+            StrayEventReport described = stray.get();
             hosts.stream()
                     .forEach(host ->
                             add(host, event.keyHash(), event.keyCheck(), event.id(), described));
@@ -65,7 +65,7 @@ final class KeyProbes {
     }
 
     /** The head has passed a record with a key and no type. */
-    void untyped(long offset, long keyHash, Stray stray, PipelineView view) {
+    void untyped(long offset, long keyHash, StrayEventReport stray, PipelineView view) {
         follow(view);
         int home = InputEvent.partition(keyHash, partitions);
         if (view.strays().lacksEvent(keyHash, offset)) {
@@ -75,7 +75,7 @@ final class KeyProbes {
         }
     }
 
-    private void add(int partition, long keyHash, long keyCheck, long id, Stray stray) {
+    private void add(int partition, long keyHash, long keyCheck, long id, StrayEventReport stray) {
         EventMessage.Builder message =
                 unsent.computeIfAbsent(partition, _ -> EventMessage.newBuilder());
         message.addProbes(
@@ -83,7 +83,7 @@ final class KeyProbes {
                         .setKeyHash(keyHash)
                         .setKeyCheck(keyCheck)
                         .setId(id)
-                        .setTrigger(stray.kind() == Stray.Kind.TWIN)
+                        .setTrigger(stray.kind() == StrayEventReport.Kind.TWIN)
                         .setKey(stray.key())
                         .setType(stray.type())
                         .setProducer(stray.producer()));
@@ -111,8 +111,10 @@ final class KeyProbes {
                             || view.triggerIds().has(probe.getId(), probe.getKeyCheck())
                     : view.strays().lacksEvent(probe.getKeyHash(), Long.MAX_VALUE)) {
                 siblings.note(
-                        new Stray(
-                                probe.getTrigger() ? Stray.Kind.TWIN : Stray.Kind.UNTYPED,
+                        new StrayEventReport(
+                                probe.getTrigger()
+                                        ? StrayEventReport.Kind.TWIN
+                                        : StrayEventReport.Kind.UNTYPED,
                                 1,
                                 probe.getKey(),
                                 probe.getType(),

@@ -2,7 +2,7 @@ package io.hadron.control.pipeline;
 
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -69,11 +69,11 @@ final class LogCompactor {
         if (move == null) {
             return;
         }
-        if (move.blobs().stream().noneMatch(Blob::isLarge)) {
+        if (move.blobs().stream().noneMatch(PayloadRef::isLarge)) {
             writer.payloads.load(move.blobs(), loaded -> log(move, loaded, () -> {}));
             return;
         }
-        long bytes = move.blobs().stream().mapToLong(Blob::size).sum();
+        long bytes = move.blobs().stream().mapToLong(PayloadRef::size).sum();
         // A move may have the size of two payloads, such as an event and an output.
         if (bytes <= PipelineLimits.TASK_BYTES && writer.large.lackOfHeap(bytes * 2 / 3) == null) {
             writer.large.toWrite(

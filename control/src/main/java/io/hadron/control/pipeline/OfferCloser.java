@@ -1,7 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.pipeline.decide.EventInput;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class OfferCloser implements InputReader.Receiver {
     private final Siblings siblings;
     private final InputReader reader;
-    private @Nullable Stray unclaimed;
+    private @Nullable StrayEventReport unclaimed;
 
     OfferCloser(Siblings siblings) {
         this.siblings = siblings;
@@ -30,9 +30,9 @@ final class OfferCloser implements InputReader.Receiver {
         if (type != null
                 && view.waits().awaits(type)
                 && view.strays().isUnclaimed(record.offset())) {
-            Stray one =
+            StrayEventReport one =
                     StrayRecords.describe(
-                            Stray.Kind.UNCLAIMED,
+                            StrayEventReport.Kind.UNCLAIMED,
                             record,
                             reader.producerId(record.offset()),
                             siblings.wallMs());
@@ -55,8 +55,8 @@ final class OfferCloser implements InputReader.Receiver {
         long count = view.strays().unclaimedBelow(end);
         if (count > 0) {
             unclaimed =
-                    new Stray(
-                            Stray.Kind.UNCLAIMED,
+                    new StrayEventReport(
+                            StrayEventReport.Kind.UNCLAIMED,
                             count,
                             "",
                             "",

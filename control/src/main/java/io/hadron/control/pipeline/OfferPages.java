@@ -3,8 +3,8 @@ package io.hadron.control.pipeline;
 import com.google.protobuf.ByteString;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.model.EventOfferPosition;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.OfferPosition;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
@@ -90,7 +90,7 @@ final class OfferPages implements InputReader.Receiver {
                     new EventInput.Hand(
                             siblings.id,
                             partition,
-                            new OfferPosition(ask.getPassed(), ask.getTakenList())));
+                            new EventOfferPosition(ask.getPassed(), ask.getTakenList())));
         }
         passed = Math.max(passed, ask.getPassed());
         seen = Math.max(seen, ask.getFrom());

@@ -3,9 +3,9 @@ package io.hadron.control.pipeline;
 import io.hadron.core.pipeline.decide.EventInput;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.model.EventOfferPosition;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.OfferPosition;
-import io.hadron.core.pipeline.model.SeenInput;
+import io.hadron.core.pipeline.model.SeenInputPrefix;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventAsk;
 import io.hadron.proto.wire.peer.EventMessage;
@@ -37,7 +37,7 @@ final class OfferReader {
 
     private long number;
     private long cursor;
-    private SeenInput sight;
+    private SeenInputPrefix sight;
     private boolean called = true;
     private boolean passing;
 
@@ -69,8 +69,8 @@ final class OfferReader {
         this.sight = view.strays().sight(partition);
     }
 
-    private OfferPosition position(PipelineView view) {
-        return view.strays().sources().getOrDefault(partition, OfferPosition.START);
+    private EventOfferPosition position(PipelineView view) {
+        return view.strays().sources().getOrDefault(partition, EventOfferPosition.START);
     }
 
     /** The source has offers that this partition has not seen. */
@@ -146,7 +146,7 @@ final class OfferReader {
     }
 
     private void ask(PipelineView view, List<Long> wanted) {
-        OfferPosition position = position(view);
+        EventOfferPosition position = position(view);
         EventAsk next =
                 EventAsk.newBuilder()
                         .setNumber(++number)
@@ -189,14 +189,14 @@ final class OfferReader {
      * The source has lost the offsets from the page's next one on. A new pass begins below them.
      */
     private void goBack(EventPage cut, PipelineView view) {
-        OfferPosition old = position(view);
-        sight = new SeenInput(cut.getNext(), cut.getOrigin());
+        EventOfferPosition old = position(view);
+        sight = new SeenInputPrefix(cut.getNext(), cut.getOrigin());
         cursor = Math.min(old.passed(), sight.end());
         List<Long> taken = old.taken().stream().filter(offset -> offset < sight.end()).toList();
         writer.step(new EventInput.SeeOffers(siblings.id, partition, sight));
         writer.step(
                 new EventInput.PassOffers(
-                        siblings.id, partition, new OfferPosition(cursor, taken)));
+                        siblings.id, partition, new EventOfferPosition(cursor, taken)));
         open = new OpenOffers();
         largeBytes = 0;
         parts = NO_BYTES;
@@ -237,14 +237,14 @@ final class OfferReader {
             }
         }
         if (next.getNext() > sight.end()) {
-            sight = new SeenInput(next.getNext(), next.getOrigin());
+            sight = new SeenInputPrefix(next.getNext(), next.getOrigin());
         }
         cursor = wanted.isEmpty() ? next.getNext() : wanted.getFirst();
-        OfferPosition old = position(view);
+        EventOfferPosition old = position(view);
         // Even an unchanged position is logged for a new source, so that the next leader asks it.
         if (next.getRead() || !old.taken().isEmpty()) {
             var position =
-                    new OfferPosition(
+                    new EventOfferPosition(
                             Math.max(old.passed(), Math.min(cursor, open.first())), taken);
             if (!position.equals(view.strays().sources().get(partition))) {
                 if (sight.origin() != 0) {

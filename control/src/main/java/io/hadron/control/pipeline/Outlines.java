@@ -1,7 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordHeader;
@@ -33,14 +33,14 @@ final class Outlines {
     record Outline(ByteBuffer record, long valueBytes, boolean cut) {}
 
     private final PayloadCache payloads;
-    private final List<Blob> blobs;
+    private final List<PayloadRef> blobs;
     private final int mostValueBytes;
     private final Consumer<List<Outline>> then;
     private final List<Outline> found = new ArrayList<>();
 
     private Outlines(
             PayloadCache payloads,
-            List<Blob> blobs,
+            List<PayloadRef> blobs,
             int mostValueBytes,
             Consumer<List<Outline>> then) {
         this.payloads = payloads;
@@ -56,19 +56,19 @@ final class Outlines {
      */
     static void load(
             PayloadCache payloads,
-            List<Blob> blobs,
+            List<PayloadRef> blobs,
             int mostValueBytes,
             Consumer<List<Outline>> then) {
         new Outlines(payloads, blobs, mostValueBytes, then).next();
     }
 
     /** Returns about the bytes that are read for the outline of a blob. */
-    static int bytes(Blob blob) {
+    static int bytes(PayloadRef blob) {
         return Math.min(blob.size(), PipelineLimits.SMALL_BYTES);
     }
 
     private void next() {
-        List<Blob> left = blobs.subList(found.size(), blobs.size());
+        List<PayloadRef> left = blobs.subList(found.size(), blobs.size());
         if (left.isEmpty()) {
             then.accept(found);
         } else if (left.getFirst().isLarge()) {
@@ -85,7 +85,7 @@ final class Outlines {
         }
     }
 
-    private void readKey(Blob blob) {
+    private void readKey(PayloadRef blob) {
         read(
                 blob,
                 0,
@@ -102,7 +102,7 @@ final class Outlines {
                 });
     }
 
-    private void readValue(Blob blob, int at, long timestamp, byte @Nullable [] key) {
+    private void readValue(PayloadRef blob, int at, long timestamp, byte @Nullable [] key) {
         read(
                 blob,
                 at,
@@ -161,12 +161,12 @@ final class Outlines {
         return start;
     }
 
-    private void read(Blob blob, int from, int fieldBytes, Consumer<ByteBuffer> receiver) {
-        Blob range = blob.range(from, Math.min(HEAD_BYTES + fieldBytes, blob.size() - from));
+    private void read(PayloadRef blob, int from, int fieldBytes, Consumer<ByteBuffer> receiver) {
+        PayloadRef range = blob.range(from, Math.min(HEAD_BYTES + fieldBytes, blob.size() - from));
         read(List.of(range), bytes -> receiver.accept(bytes.getFirst()));
     }
 
-    private void read(List<Blob> wanted, Consumer<List<ByteBuffer>> receiver) {
+    private void read(List<PayloadRef> wanted, Consumer<List<ByteBuffer>> receiver) {
         payloads.load(
                 wanted,
                 loaded -> {

@@ -11,9 +11,9 @@ import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.state.Blob;
-import io.hadron.core.pipeline.state.Output;
 import io.hadron.core.pipeline.state.OutputLane;
+import io.hadron.core.pipeline.state.PayloadRef;
+import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.ProducerStamp;
@@ -177,7 +177,8 @@ final class OutputSender {
         }
 
         private void load(Flight flight) {
-            List<Blob> blobs = flight.batch.outputs().stream().map(Output::blob).toList();
+            List<PayloadRef> blobs =
+                    flight.batch.outputs().stream().map(PendingOutput::blob).toList();
             int bytes = Events.roomFor(flight.batch);
             // A large output has a batch of its own.
             if (!blobs.getFirst().isLarge()) {

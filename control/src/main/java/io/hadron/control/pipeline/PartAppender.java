@@ -3,7 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
-import io.hadron.core.pipeline.state.OpenRecord;
+import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.proto.batch.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ final class PartAppender {
     }
 
     /** Appends the parts of a record, if it has any. Returns their size. */
-    long append(OpenRecord record, long nowMs) {
+    long append(OpenLogRecord record, long nowMs) {
         long before = appended;
         record.parts(part -> append(part, nowMs));
         return appended - before;

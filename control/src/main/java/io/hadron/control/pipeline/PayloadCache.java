@@ -9,9 +9,9 @@ import io.hadron.control.shard.HeapAccount.Use;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.core.pipeline.model.PipelineRecords;
-import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.state.PayloadParts;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.wire.Failure;
@@ -68,7 +68,7 @@ final class PayloadCache {
         if (closed
                 || !fits(size)
                 || records.containsKey(offset)
-                || !PipelineRecords.payloads(record).hasRemaining()) {
+                || !PipelineLogCodec.payloads(record).hasRemaining()) {
             return;
         }
         while (bytes + size > MOST_BYTES
@@ -122,9 +122,9 @@ final class PayloadCache {
      * Reads committed blobs. The receiver is called once, on the shard, and may be called before
      * this method returns.
      */
-    void load(List<Blob> blobs, Consumer<Loaded> then) {
+    void load(List<PayloadRef> blobs, Consumer<Loaded> then) {
         long size = 0;
-        for (Blob blob : blobs) {
+        for (PayloadRef blob : blobs) {
             size += blob.size();
         }
         if (size <= LARGE_BYTES || closed) {
@@ -149,12 +149,12 @@ final class PayloadCache {
      *
      * @param room gives the buffer for the large blob at an index, of exactly its size
      */
-    void loadLeased(List<Blob> blobs, IntFunction<ByteBuffer> room, Consumer<Loaded> then) {
+    void loadLeased(List<PayloadRef> blobs, IntFunction<ByteBuffer> room, Consumer<Loaded> then) {
         new Load(blobs, room, then).run();
     }
 
     /** As above, on the heap. */
-    void loadLeased(List<Blob> blobs, Consumer<Loaded> then) {
+    void loadLeased(List<PayloadRef> blobs, Consumer<Loaded> then) {
         new Load(blobs, then).run();
     }
 
@@ -166,7 +166,7 @@ final class PayloadCache {
     }
 
     private final class Load {
-        private final List<Blob> blobs;
+        private final List<PayloadRef> blobs;
         private final Consumer<Loaded> then;
         private final @Nullable ByteBuffer[] found;
         private final IntFunction<ByteBuffer> room;
@@ -178,11 +178,11 @@ final class PayloadCache {
         /** The bytes that the next blob has got from its parts. */
         private @Nullable ByteBuffer partial;
 
-        Load(List<Blob> blobs, Consumer<Loaded> then) {
+        Load(List<PayloadRef> blobs, Consumer<Loaded> then) {
             this(blobs, i -> ByteBuffer.allocate(blobs.get(i).size()), then);
         }
 
-        Load(List<Blob> blobs, IntFunction<ByteBuffer> room, Consumer<Loaded> then) {
+        Load(List<PayloadRef> blobs, IntFunction<ByteBuffer> room, Consumer<Loaded> then) {
             this.room = room;
             this.blobs = blobs;
             this.then = then;
@@ -192,10 +192,10 @@ final class PayloadCache {
         void run() {
             used = true;
             for (; next < found.length; next++) {
-                if (Blob.TIMEOUT.equals(blobs.get(next))) {
+                if (PayloadRef.TIMEOUT.equals(blobs.get(next))) {
                     found[next] = Events.timeout();
                 } else if (found[next] == null) {
-                    Blob blob = blobs.get(next);
+                    PayloadRef blob = blobs.get(next);
                     ByteBuffer record = records.get(blob.logOffset());
                     if (record == null) {
                         read(blob);
@@ -214,13 +214,13 @@ final class PayloadCache {
 
         /** Returns the offset of the log record that is needed next. */
         private long wanted() {
-            Blob blob = blobs.get(next);
+            PayloadRef blob = blobs.get(next);
             return blob.logOffset() == partsAt
                     ? PayloadParts.offsetOf(blob, filled())
                     : blob.logOffset();
         }
 
-        private void read(Blob blob) {
+        private void read(PayloadRef blob) {
             if (closed) {
                 fail(ErrorCode.LEADER_CHANGED, "the leader's term has ended");
                 return;
@@ -263,7 +263,7 @@ final class PayloadCache {
             BatchReader inBatch =
                     batch.control() ? null : BatchRecords.open(BatchRecords.view(batch));
             ByteBuffer value = inBatch != null && inBatch.next() ? inBatch.record().value() : null;
-            if (value != null && PipelineRecords.isOne(value)) {
+            if (value != null && PipelineLogCodec.isOne(value)) {
                 if (fits(value.remaining())) {
                     put(batch.baseOffset(), copy(value));
                 }
@@ -280,7 +280,7 @@ final class PayloadCache {
         }
 
         private void takePart(ByteBuffer part, long offset) {
-            Blob blob = blobs.get(next);
+            PayloadRef blob = blobs.get(next);
             if (PayloadParts.firstOffset(part, offset) != blob.logOffset()) {
                 return;
             }

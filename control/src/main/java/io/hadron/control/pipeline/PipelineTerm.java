@@ -16,12 +16,12 @@ import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
-import io.hadron.core.pipeline.state.Graph;
+import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.proto.ErrorCode;
@@ -62,7 +62,7 @@ public final class PipelineTerm {
     private final AddedPartition added;
     private final PipelineOperations operations;
     private final SortedMap<ObjectId, StartPump> pumps = new TreeMap<>();
-    private final Map<Worker, WorkerChannel> channels = new LinkedHashMap<>();
+    private final Map<ConnectedWorker, WorkerChannel> channels = new LinkedHashMap<>();
     private long deadlineMs;
 
     /** Returns the pipelines of the schema that read the partition. */
@@ -103,7 +103,7 @@ public final class PipelineTerm {
         @Override
         public void perform(PipelineEffect effect) {
             switch (effect) {
-                case PipelineEffect.SendTasks(List<Task> tasks) ->
+                case PipelineEffect.SendTasks(List<AssignedTask> tasks) ->
                         writer.afterCommit(() -> send(tasks), () -> {});
                 case PipelineEffect.OfferAgain _ -> writer.shard.execute(writer::queueFlush);
                 case PipelineEffect.DismissWorkers(ObjectId id, String name) -> dismiss(id, name);
@@ -220,7 +220,7 @@ public final class PipelineTerm {
             feed.end(refusal);
             return null;
         }
-        Graph graph =
+        RevisionGraph graph =
                 Objects.requireNonNull(
                                 writer.view.pipeline(new ObjectId(request.getAt().getPipeline())))
                         .graph();
@@ -237,7 +237,7 @@ public final class PipelineTerm {
                         request.getWorker(),
                         request.getWindow(),
                         !request.getKeys());
-        if (!(writer.step(join) instanceof PipelineOutcome.Joined(Worker worker))) {
+        if (!(writer.step(join) instanceof PipelineOutcome.Joined(ConnectedWorker worker))) {
             feed.end(
                     Failures.of(
                             ErrorCode.UNKNOWN_STAGE,
@@ -398,9 +398,9 @@ public final class PipelineTerm {
                 : 0;
     }
 
-    private void send(List<Task> tasks) {
+    private void send(List<AssignedTask> tasks) {
         Set<WorkerChannel> receivers = new LinkedHashSet<>();
-        for (Task task : tasks) {
+        for (AssignedTask task : tasks) {
             WorkerChannel channel = channels.get(task.worker());
             if (channel != null
                     && !channel.knowsLists

@@ -1,8 +1,8 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
@@ -80,12 +80,12 @@ final class PipelineWire {
      *     reason
      */
     static InstanceRow.Builder row(InstanceView instance, boolean whole) {
-        boolean compensated = instance.phase() == Phase.COMPENSATED;
+        boolean compensated = instance.phase() == InstancePhase.COMPENSATED;
         InstanceRow.Builder row =
                 InstanceRow.newBuilder()
                         .setOffset(instance.offset())
                         .setRun(instance.run())
-                        .setPhase((compensated ? Phase.CANCELLED : instance.phase()).name())
+                        .setPhase((compensated ? InstancePhase.CANCELLED : instance.phase()).name())
                         .setCompensated(compensated)
                         .setRevision(instance.graph().revision())
                         .setCancelling(instance.isCancelling())
@@ -118,8 +118,8 @@ final class PipelineWire {
                         .setItemsGivenUp(items.givenUp());
             }
         }
-        List<Note> notes = whole ? instance.notes() : lastReasons(instance);
-        for (Note note : notes) {
+        List<TimelineNote> notes = whole ? instance.notes() : lastReasons(instance);
+        for (TimelineNote note : notes) {
             InstanceNote.Builder line =
                     row.addNotesBuilder()
                             .setAtMs(note.atMs())
@@ -151,18 +151,18 @@ final class PipelineWire {
     }
 
     /** Returns the last reason of each parked stage, or else of the instance; the oldest first. */
-    private static List<Note> lastReasons(InstanceView instance) {
-        List<Note> reasons =
+    private static List<TimelineNote> lastReasons(InstanceView instance) {
+        List<TimelineNote> reasons =
                 instance.notes().reversed().stream()
                         .filter(note ->
                                 !note.text().isEmpty()
                                         && note.stage() >= 0
-                                        && note.kind() != Note.Kind.DEAD_LETTERED)
+                                        && note.kind() != TimelineNote.Kind.DEAD_LETTERED)
                         .toList();
-        Map<Integer, Note> parked = new LinkedHashMap<>();
-        for (Note note : reasons) {
+        Map<Integer, TimelineNote> parked = new LinkedHashMap<>();
+        for (TimelineNote note : reasons) {
             // A failure of an item may have been overcome since.
-            if ((note.item() < 0 || note.kind() == Note.Kind.PARKED)
+            if ((note.item() < 0 || note.kind() == TimelineNote.Kind.PARKED)
                     && instance.isAt(instance.graph().stage(note.stage()).name(), true)) {
                 parked.putIfAbsent(note.stage(), note);
             }

@@ -11,7 +11,7 @@ import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineStep;
-import io.hadron.core.pipeline.state.OpenRecord;
+import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.core.rows.DamagedRowException;
 import java.nio.ByteBuffer;
@@ -46,7 +46,7 @@ final class PipelineWriter {
     private final StoredPipelines stored;
     private final Consumer<RuntimeException> onDefect;
     private final PipelineMachine machine;
-    private final OpenRecord open;
+    private final OpenLogRecord open;
     private final Performer performer;
     private final PendingEffects pending = new PendingEffects();
     private final PartAppender parts;

@@ -5,7 +5,7 @@ import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.decide.EventInput;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.TransactionMessage;
@@ -84,7 +84,7 @@ final class Siblings {
         writer.afterCommit(action, () -> {});
     }
 
-    void note(Stray stray) {
+    void note(StrayEventReport stray) {
         writer.step(new EventInput.NoteStray(id, stray));
     }
 }

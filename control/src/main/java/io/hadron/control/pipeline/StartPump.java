@@ -9,7 +9,7 @@ import io.hadron.core.partition.Intent;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -52,7 +52,7 @@ final class StartPump implements InputReader.Receiver {
     private final Deque<Long> unmatched = new ArrayDeque<>();
 
     /** A record with a key and no type, in a pipeline that waits for events. */
-    private record Untyped(long offset, long keyHash, Stray stray) {}
+    private record Untyped(long offset, long keyHash, StrayEventReport stray) {}
 
     final EventExchange exchange;
 
@@ -401,9 +401,9 @@ final class StartPump implements InputReader.Receiver {
                 && record.hasKey()
                 && record.header(ReservedHeaders.TYPE) == null
                 && view.waits().listens()) {
-            Stray stray =
+            StrayEventReport stray =
                     StrayRecords.describe(
-                            Stray.Kind.UNTYPED,
+                            StrayEventReport.Kind.UNTYPED,
                             record,
                             reader.producerId(record.offset()),
                             exchange.siblings.wallMs());

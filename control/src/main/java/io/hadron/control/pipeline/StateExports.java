@@ -10,7 +10,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.copy.CopyPage;
-import io.hadron.core.pipeline.copy.PageQueue;
+import io.hadron.core.pipeline.copy.CopyPageQueue;
 import io.hadron.core.pipeline.copy.StateExport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.ErrorCode;
@@ -183,7 +183,7 @@ public final class StateExports {
                 summary(
                         Objects.requireNonNull(writer.view.pipeline(session.pipeline)),
                         writer.partition);
-        PageQueue.Draft draft = session.export.read(CopyPage.BODY_BYTES);
+        CopyPageQueue.Draft draft = session.export.read(CopyPage.BODY_BYTES);
         session.count();
         writer.afterCommit(
                 () ->

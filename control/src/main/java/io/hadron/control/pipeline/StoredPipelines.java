@@ -3,7 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.journal.StoredMachine;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.PipelineMachine;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.state.PayloadParts;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.rows.Rows;
@@ -50,7 +50,7 @@ final class StoredPipelines implements StoredMachine {
 
     @Override
     public boolean claims(ByteBuffer record) {
-        return PipelineRecords.isOne(record) || PayloadParts.isOne(record);
+        return PipelineLogCodec.isOne(record) || PayloadParts.isOne(record);
     }
 
     @Override

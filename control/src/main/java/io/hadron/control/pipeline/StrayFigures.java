@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.PipelineFigures;
 
@@ -12,7 +12,7 @@ final class StrayFigures {
 
     static void addTo(PipelineFigures.Builder figures, PipelineView view) {
         figures.setForwarded(view.strays().forwarded()).setOffered(view.strays().offered());
-        for (Stray stray : view.strays().noted()) {
+        for (StrayEventReport stray : view.strays().noted()) {
             figures.addStraysBuilder()
                     .setKind(stray.kind().name())
                     .setCount(stray.count())

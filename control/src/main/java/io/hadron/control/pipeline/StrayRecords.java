@@ -1,7 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -37,10 +37,11 @@ final class StrayRecords {
      *
      * @param producerId of its batch; negative = none
      */
-    static Stray describe(Stray.Kind kind, RecordView record, long producerId, long wallMs) {
+    static StrayEventReport describe(
+            StrayEventReport.Kind kind, RecordView record, long producerId, long wallMs) {
         int most = PipelineLimits.REASON_LENGTH;
         String source = text(record.header("ce_source"), most);
-        return new Stray(
+        return new StrayEventReport(
                 kind,
                 1,
                 text(record.key(), most),

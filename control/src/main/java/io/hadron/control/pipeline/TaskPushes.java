@@ -4,12 +4,12 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.state.FlowInputs;
-import io.hadron.core.pipeline.state.Graph;
-import io.hadron.core.pipeline.view.StageKey;
+import io.hadron.core.pipeline.state.RevisionGraph;
+import io.hadron.core.pipeline.state.WorkflowTaskInputs;
+import io.hadron.core.pipeline.view.StageKeyBuilder;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.OutputTarget;
@@ -22,12 +22,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the headers with which tasks go to a worker. */
-record TaskPushes(Worker worker, PipelineWriter writer) {
-    TaskPush header(List<Task> tasks) {
+record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
+    TaskPush header(List<AssignedTask> tasks) {
         TaskPush.Builder push = TaskPush.newBuilder();
-        List<Graph> graphs = new ArrayList<>(1);
+        List<RevisionGraph> graphs = new ArrayList<>(1);
 
-        for (Task task : tasks) {
+        for (AssignedTask task : tasks) {
             if (!graphs.contains(task.graph())) {
                 graphs.add(task.graph());
                 push.addShapes(shape(task.graph(), task.stage(), writer.metadata()));
@@ -46,7 +46,7 @@ record TaskPushes(Worker worker, PipelineWriter writer) {
         return push.build();
     }
 
-    static TaskShape.Builder shape(Graph graph, int position, MetadataView metadata) {
+    static TaskShape.Builder shape(RevisionGraph graph, int position, MetadataView metadata) {
         StageSpec stage = graph.stage(position);
         boolean workflow = graph.spec().isWorkflow();
         TaskShape.Builder shape =
@@ -76,18 +76,18 @@ record TaskPushes(Worker worker, PipelineWriter writer) {
         return shape;
     }
 
-    private TaskHead.Builder head(Task task) {
-        FlowInputs.Detail detail = task.detail();
+    private TaskHead.Builder head(AssignedTask task) {
+        WorkflowTaskInputs.Detail detail = task.detail();
         int item = detail == null ? PipelineEntry.Ref.NO_ITEM : detail.item();
         TaskHead.Builder head = TaskHead.newBuilder().setKey(text(task.key(), task.run(), item));
         if (detail != null) {
             head.addAllInputCounts(detail.counts())
                     .setIndex(Math.max(0, detail.item()))
                     .setCancelling(detail.cancelling());
-            FlowInputs.Cause cause = detail.cause();
+            WorkflowTaskInputs.Cause cause = detail.cause();
             if (cause != null) {
                 head.getCauseBuilder().setStage(cause.stage()).setReason(cause.reason());
-                FlowInputs.Doubt doubt = cause.doubt();
+                WorkflowTaskInputs.Doubt doubt = cause.doubt();
                 if (doubt != null) {
                     head.getCauseBuilder()
                             .setUncertainStage(doubt.stage())
@@ -102,18 +102,18 @@ record TaskPushes(Worker worker, PipelineWriter writer) {
         return head;
     }
 
-    private String text(@Nullable StageKey key, int run, int item) {
+    private String text(@Nullable StageKeyBuilder key, int run, int item) {
         return key == null || !key.lasting()
                 ? ""
                 : key.text(writer.partition.place().index(), run, item);
     }
 
-    private static String stream(Graph graph, StageSpec.Dependency needed) {
+    private static String stream(RevisionGraph graph, StageSpec.Dependency needed) {
         StageSpec from = graph.stage(graph.spec().stageIndex(needed.stage()));
         return Objects.toString(from.outputs().get(from.outputIndex(needed.output())).stream(), "");
     }
 
-    private static boolean isList(Graph graph, StageSpec.Dependency needed) {
+    private static boolean isList(RevisionGraph graph, StageSpec.Dependency needed) {
         StageSpec from = graph.stage(graph.spec().stageIndex(needed.stage()));
         return from.givesList(from.outputIndex(needed.output()));
     }
@@ -122,7 +122,7 @@ record TaskPushes(Worker worker, PipelineWriter writer) {
      * Tells whether a client from before workflows would misread the tasks of a stage, or could not
      * complete them.
      */
-    static boolean needsLists(Graph graph, StageSpec stage) {
+    static boolean needsLists(RevisionGraph graph, StageSpec stage) {
         return stage.each() != null
                 || !stage.uses().isEmpty()
                 || (!stage.onFailure().isEmpty() && stage.dependencies().size() > 1)

@@ -4,17 +4,17 @@ import io.hadron.control.pipeline.OutputChecks.Refused;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.Purpose;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
-import io.hadron.core.pipeline.decide.Resolution;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Worker;
-import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.decide.RetryChoice;
+import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
-import io.hadron.core.pipeline.view.StageKey;
+import io.hadron.core.pipeline.view.StageKeyBuilder;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TaskName;
@@ -40,7 +40,7 @@ final class TaskReports {
     private static final long PATIENCE_MS = 2_000;
 
     private static final int MAX_DEMAND = 4_096;
-    private static final Retry BACK_OFF = new Retry.AfterBackOff();
+    private static final RetryChoice BACK_OFF = new RetryChoice.AfterBackOff();
 
     private final PipelineWriter writer;
     private final List<Awaited> awaited = new ArrayList<>();
@@ -100,20 +100,20 @@ final class TaskReports {
     }
 
     /** Gives a worker the attempts that it names. It may hear of them after the next commit. */
-    List<TaskResumed> resume(Worker worker, List<TaskName> names) {
+    List<TaskResumed> resume(ConnectedWorker worker, List<TaskName> names) {
         return names.isEmpty()
                 ? List.of()
                 : names.stream().map(name -> resume(worker, name)).toList();
     }
 
-    private TaskResumed resume(Worker worker, TaskName name) {
+    private TaskResumed resume(ConnectedWorker worker, TaskName name) {
         Purpose purpose =
                 name.getUnbegun()
                         ? Purpose.RETURN
                         : name.getHasResult() ? Purpose.RESULT : Purpose.ANY;
         int item = name.hasItem() ? name.getItem() : PipelineEntry.Ref.NO_ITEM;
         PipelineView view = writer.view.pipeline(worker.pipeline());
-        StageKey key = view == null ? null : view.key(name.getOffset(), worker.stage());
+        StageKeyBuilder key = view == null ? null : view.key(name.getOffset(), worker.stage());
         if (key == null) {
             return TaskResumed.getDefaultInstance();
         }
@@ -180,7 +180,7 @@ final class TaskReports {
     }
 
     private @Nullable Failure take(
-            Worker worker,
+            ConnectedWorker worker,
             TaskReport report,
             List<ReportedOutput> outputs,
             List<Completion> completions) {
@@ -193,10 +193,12 @@ final class TaskReports {
                     case TASK_TAKE_DURABLY -> accepts(new PipelineInput.TakeDurably(worker, token));
                     case TASK_EXTEND -> accepts(new PipelineInput.Extend(worker, token, delayMs));
                     case TASK_RETRY -> {
-                        Retry retry = report.hasDelayMs() ? new Retry.After(delayMs) : BACK_OFF;
+                        RetryChoice retry =
+                                report.hasDelayMs() ? new RetryChoice.After(delayMs) : BACK_OFF;
                         yield fail(worker, report, report.getReason(), retry);
                     }
-                    case TASK_REJECT -> fail(worker, report, report.getReason(), new Retry.Never());
+                    case TASK_REJECT ->
+                            fail(worker, report, report.getReason(), new RetryChoice.Never());
                     case TASK_RETURN -> accepts(new PipelineInput.GiveBack(worker, token));
                     case TASK_COMPLETE, TASK_KIND_MISSING, UNRECOGNIZED -> false;
                 };
@@ -220,8 +222,9 @@ final class TaskReports {
         return writer.step(input) instanceof PipelineOutcome.Accepted;
     }
 
-    private boolean fail(Worker worker, TaskReport report, String reason, Retry retry) {
-        String kept = writer.partition.heap().isBacklogOutgrown() ? Note.NOT_KEPT : reason;
+    private boolean fail(
+            ConnectedWorker worker, TaskReport report, String reason, RetryChoice retry) {
+        String kept = writer.partition.heap().isBacklogOutgrown() ? TimelineNote.NOT_KEPT : reason;
         boolean live =
                 accepts(
                         new PipelineInput.Fail(
@@ -235,7 +238,7 @@ final class TaskReports {
     }
 
     private boolean complete(
-            Worker worker,
+            ConnectedWorker worker,
             TaskReport report,
             List<ReportedOutput> outputs,
             List<Completion> completions)
@@ -245,7 +248,7 @@ final class TaskReports {
             // This frees the place of the stale task. A return would say that it has not run.
             return accepts(new PipelineInput.Fail(worker, report.getToken(), 0, "", BACK_OFF));
         }
-        Resolution.Done done = new OutputChecks(writer, held, report).result(outputs);
+        TaskResolution.Done done = new OutputChecks(writer, held, report).result(outputs);
         List<TargetPartition> targets = new ArrayList<>(outputs.size());
         for (PipelineEntry.Piece piece : done.pieces()) {
             TargetPartition target = piece.target();

@@ -3,12 +3,12 @@ package io.hadron.control.pipeline;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.StageOpened;
@@ -38,15 +38,15 @@ public final class WorkerChannel {
     /** After this time, a worker that does not read stops only its own large tasks. */
     private static final long LONGEST_LEASE_MS = 5_000;
 
-    final Worker worker;
+    final ConnectedWorker worker;
     final boolean knowsLists;
     final Feed<StageOpened, TaskPush> feed;
 
     private final PipelineWriter writer;
-    private final Deque<Task> outgoing = new ArrayDeque<>();
+    private final Deque<AssignedTask> outgoing = new ArrayDeque<>();
 
     /** Huge tasks wait for memory here, one after another, so that small ones pass them. */
-    private final Deque<Task> huge = new ArrayDeque<>();
+    private final Deque<AssignedTask> huge = new ArrayDeque<>();
 
     private final Runnable wake;
     private int starved;
@@ -57,7 +57,7 @@ public final class WorkerChannel {
     private LargePayloads.@Nullable Lease onSocket;
 
     WorkerChannel(
-            Worker worker,
+            ConnectedWorker worker,
             Feed<StageOpened, TaskPush> feed,
             PipelineWriter writer,
             boolean knowsLists) {
@@ -109,7 +109,7 @@ public final class WorkerChannel {
     }
 
     /** Queues a task whose inputs are committed. */
-    void add(Task task) {
+    void add(AssignedTask task) {
         if (!closed) {
             outgoing.add(task);
         }
@@ -127,10 +127,10 @@ public final class WorkerChannel {
             if (most == 0) {
                 return;
             }
-            List<Task> tasks = new ArrayList<>();
-            List<Blob> blobs = new ArrayList<>();
+            List<AssignedTask> tasks = new ArrayList<>();
+            List<PayloadRef> blobs = new ArrayList<>();
             for (long bytes = 0; bytes < most && !outgoing.isEmpty(); ) {
-                Task task = outgoing.remove();
+                AssignedTask task = outgoing.remove();
                 if (worker.task(task.token()) == null) {
                     writer.step(new PipelineInput.GiveBack(worker, task.token()));
                     writer.queueFlush();
@@ -141,7 +141,7 @@ public final class WorkerChannel {
                     continue;
                 }
                 tasks.add(task);
-                for (Blob input : task.inputs()) {
+                for (PayloadRef input : task.inputs()) {
                     blobs.add(input);
                     bytes += input.size();
                 }
@@ -150,15 +150,15 @@ public final class WorkerChannel {
         }
     }
 
-    private static long size(Task task) {
+    private static long size(AssignedTask task) {
         long bytes = 0;
-        for (Blob input : task.inputs()) {
+        for (PayloadRef input : task.inputs()) {
             bytes += input.size();
         }
         return bytes;
     }
 
-    private void addHuge(Task task) {
+    private void addHuge(AssignedTask task) {
         if (size(task) > PipelineLimits.TASK_BYTES) {
             fail(
                     task,
@@ -175,7 +175,7 @@ public final class WorkerChannel {
     }
 
     private void nextHuge() {
-        Task task = huge.peek();
+        AssignedTask task = huge.peek();
         if (task == null || closed) {
             return;
         }
@@ -185,13 +185,13 @@ public final class WorkerChannel {
         }
     }
 
-    private boolean isDue(Task task) {
+    private boolean isDue(AssignedTask task) {
         return !closed && worker.task(task.token()) != null;
     }
 
     /** Large inputs go to direct memory, from which the socket takes them without a copy. */
-    private void loadHuge(Task task, LargePayloads.Lease lease) {
-        List<Blob> inputs = task.inputs();
+    private void loadHuge(AssignedTask task, LargePayloads.Lease lease) {
+        List<PayloadRef> inputs = task.inputs();
         int[] at = new int[inputs.size() + 1];
         for (int i = 0; i < inputs.size(); i++) {
             at[i + 1] = at[i] + (inputs.get(i).isLarge() ? inputs.get(i).size() : 0);
@@ -227,7 +227,7 @@ public final class WorkerChannel {
                 });
     }
 
-    private void lackMemory(Task task) {
+    private void lackMemory(AssignedTask task) {
         if (isDue(task) && ++starved < MEMORY_TRIES) {
             writer.later(RETRY_MS, this::nextHuge);
             return;
@@ -248,7 +248,7 @@ public final class WorkerChannel {
         nextHuge();
     }
 
-    private void pushHuge(Task task, List<Payload> inputs, @Nullable Failure failure) {
+    private void pushHuge(AssignedTask task, List<Payload> inputs, @Nullable Failure failure) {
         if (!isDue(task)) {
             giveBack(task);
         } else if (failure != null) {
@@ -264,7 +264,7 @@ public final class WorkerChannel {
     }
 
     /** A busy socket may never become writable, so it is also looked at regularly. */
-    private void awaitSocket(Task task, LargePayloads.Lease lease, long waitedMs) {
+    private void awaitSocket(AssignedTask task, LargePayloads.Lease lease, long waitedMs) {
         if (waitedMs >= LONGEST_LEASE_MS && lease.delaysOtherNamespaces()) {
             lease.close();
         }
@@ -278,7 +278,7 @@ public final class WorkerChannel {
         }
     }
 
-    private void checkSocket(Task task, LargePayloads.Lease lease) {
+    private void checkSocket(AssignedTask task, LargePayloads.Lease lease) {
         if (lease.equals(onSocket) && feed.pendingBytes() <= CONGESTED_BYTES) {
             onSocket = null;
             lease.close();
@@ -297,7 +297,7 @@ public final class WorkerChannel {
         send();
     }
 
-    private void push(List<Task> tasks, PayloadCache.Loaded loaded) {
+    private void push(List<AssignedTask> tasks, PayloadCache.Loaded loaded) {
         Failure failure = loaded.failure();
         if (closed) {
             return;
@@ -332,7 +332,7 @@ public final class WorkerChannel {
      * Damage counts as a failed attempt, so that the instance is parked with the reason and others
      * go on.
      */
-    private void unreadable(Task task, Failure failure) {
+    private void unreadable(AssignedTask task, Failure failure) {
         if (failure.getCode() == ErrorCode.STORAGE_DAMAGED.number()) {
             fail(task, failure.getMessage());
         } else {
@@ -340,12 +340,13 @@ public final class WorkerChannel {
         }
     }
 
-    private void fail(Task task, String reason) {
+    private void fail(AssignedTask task, String reason) {
         writer.step(
-                new PipelineInput.Fail(worker, task.token(), 0, reason, new Retry.AfterBackOff()));
+                new PipelineInput.Fail(
+                        worker, task.token(), 0, reason, new RetryChoice.AfterBackOff()));
     }
 
-    private void giveBack(Task task) {
+    private void giveBack(AssignedTask task) {
         if (!closed) {
             writer.step(new PipelineInput.GiveBack(worker, task.token()));
         }

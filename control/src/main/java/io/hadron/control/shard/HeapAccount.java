@@ -5,7 +5,7 @@ import io.hadron.control.share.Team;
 import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.placement.ReplicaCost;
 import io.hadron.core.model.NamespaceName;
-import io.hadron.core.pipeline.view.ListRoom;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -284,8 +284,8 @@ public final class HeapAccount {
     }
 
     /** Returns the heap for the lists of one pipeline on one partition. */
-    public ListRoom listRoom(long heapBytes) {
-        return new ListRoom(
+    public ListHeapBudget listRoom(long heapBytes) {
+        return new ListHeapBudget(
                 part(room(heapBytes, heapBytes)),
                 Math.max(1, part(heapBytes / LIST_SHARE)),
                 used(Use.BACKLOG) < mostBacklog(heapBytes));

@@ -14,7 +14,7 @@ import io.hadron.core.model.NodeInfo;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ids.IdIndex;
-import io.hadron.core.pipeline.view.ListRoom;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.DeletedIds;
@@ -90,7 +90,7 @@ public final class PartitionHeap {
         return share.rowsExceed(heapBytes(), instanceBytes);
     }
 
-    public ListRoom listRoom() {
+    public ListHeapBudget listRoom() {
         return account.listRoom(heapBytes());
     }
 

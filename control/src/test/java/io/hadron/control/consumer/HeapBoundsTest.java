@@ -10,11 +10,11 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
@@ -240,12 +240,12 @@ class HeapBoundsTest {
         PipelineMachine machine = bench.consumers.pipelines().machine();
         long now = bench.clock.millis();
         var joined = machine.step(new PipelineInput.WorkerJoined(ID, "a", "w", 1_000), now);
-        Worker worker = ((PipelineOutcome.Joined) joined.outcome()).worker();
+        ConnectedWorker worker = ((PipelineOutcome.Joined) joined.outcome()).worker();
         var targets = List.of(new TargetPartition(bench.partition.place().stream(), 0));
         var outputs = List.of(BatchBuilder.single(now, null, new byte[1], List.of()));
         for (var effect : machine.step(new PipelineInput.OfferTasks(1_000), now).effects()) {
-            if (effect instanceof PipelineEffect.SendTasks(List<Task> tasks)) {
-                for (Task task : tasks) {
+            if (effect instanceof PipelineEffect.SendTasks(List<AssignedTask> tasks)) {
+                for (AssignedTask task : tasks) {
                     var done =
                             new PipelineInput.Complete(worker, task.token(), 0, targets, outputs);
                     assertThat(machine.step(done, now).outcome())

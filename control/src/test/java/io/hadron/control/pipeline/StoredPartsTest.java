@@ -2,7 +2,7 @@ package io.hadron.control.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,7 +18,7 @@ class StoredPartsTest {
         assertThat(follower.neededFrom()).isEqualTo(10);
 
         // The next leader goes on without their record.
-        follower.replay(ByteBuffer.wrap(PipelineRecords.encode(List.of(), List.of())), 14);
+        follower.replay(ByteBuffer.wrap(PipelineLogCodec.encode(List.of(), List.of())), 14);
         assertThat(follower.neededFrom()).isEqualTo(Long.MAX_VALUE);
     }
 }

@@ -4,13 +4,13 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.copy.StateExport;
 import io.hadron.core.pipeline.copy.StateImport;
-import io.hadron.core.pipeline.decide.Crews;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineLeader;
 import io.hadron.core.pipeline.decide.PipelineStep;
-import io.hadron.core.pipeline.state.OpenRecord;
+import io.hadron.core.pipeline.decide.PipelineWorkers;
+import io.hadron.core.pipeline.state.OpenLogRecord;
+import io.hadron.core.pipeline.state.PipelineSnapshotReader;
 import io.hadron.core.pipeline.state.PipelineState;
-import io.hadron.core.pipeline.state.SnapshotReader;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.core.rows.RowStore;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * term discards the machine.
  *
  * <p><b>Persist, then send.</b> A step changes the state at once. Its entries collect in the {@link
- * OpenRecord}, which the driver seals and appends. Tasks, outputs and answers must wait until that
- * record is committed.
+ * OpenLogRecord}, which the driver seals and appends. Tasks, outputs and answers must wait until
+ * that record is committed.
  *
  * <p><b>Payloads.</b> Events and outputs stay in the log records that brought them. The log must be
  * kept from {@link #neededFrom} on.
@@ -43,15 +43,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelineMachine {
     private final PipelineState state;
-    private final Crews crews;
+    private final PipelineWorkers workerTable;
     private final PipelinesView view;
     private final List<StateExport> exports = new ArrayList<>(0);
     private @Nullable PipelineLeader leader;
 
     private PipelineMachine(PipelineState state) {
         this.state = state;
-        this.crews = new Crews(state);
-        this.view = new PipelinesView(state, crews);
+        this.workerTable = new PipelineWorkers(state);
+        this.view = new PipelinesView(state, workerTable);
     }
 
     /** Creates a machine without any pipelines. */
@@ -77,7 +77,7 @@ public final class PipelineMachine {
 
     /** As above, on the rows that were written with the snapshot. */
     public static PipelineMachine restore(ByteBuffer snapshot, Rows rows, LongConsumer onGrowth) {
-        return new PipelineMachine(SnapshotReader.decode(snapshot, rows, onGrowth));
+        return new PipelineMachine(PipelineSnapshotReader.decode(snapshot, rows, onGrowth));
     }
 
     /** Returns a snapshot that also holds all rows, so that checks can compare replicas. */
@@ -85,7 +85,7 @@ public final class PipelineMachine {
         return PipelineState.flatten(snapshot, rows);
     }
 
-    /** Applies a record that {@link OpenRecord#seal} has written. */
+    /** Applies a record that {@link OpenLogRecord#seal} has written. */
     public void replay(ByteBuffer record, long logOffset) {
         Invariant.check(leader == null, "replay() called after lead()");
         state.replay(record, logOffset);
@@ -104,15 +104,15 @@ public final class PipelineMachine {
      * @param batchBytes the size up to which outputs share a batch
      * @return the record that collects the entries of this term
      */
-    public OpenRecord lead(long term, int batchBytes, long driverMs) {
+    public OpenLogRecord lead(long term, int batchBytes, long driverMs) {
         return lead(term, batchBytes, driverMs, 0);
     }
 
     /** Starts to lead with a wall clock that differs. See {@link PipelineInput.TimePassed}. */
-    public OpenRecord lead(long term, int batchBytes, long driverMs, long wallAheadMs) {
+    public OpenLogRecord lead(long term, int batchBytes, long driverMs, long wallAheadMs) {
         Invariant.check(leader == null, "lead() called twice");
-        OpenRecord record = new OpenRecord(state);
-        leader = new PipelineLeader(state, crews, record, term, batchBytes, driverMs);
+        OpenLogRecord record = new OpenLogRecord(state);
+        leader = new PipelineLeader(state, workerTable, record, term, batchBytes, driverMs);
         leader.takeOver(wallAheadMs);
         return record;
     }
@@ -149,7 +149,7 @@ public final class PipelineMachine {
 
     /** Tells whether resting instances or changed rows call for a snapshot. */
     public boolean wantsCheckpoint() {
-        return state.shelving.isDue();
+        return state.spillPolicy.isDue();
     }
 
     /** Returns how many resting instances were decoded since the last call. */
@@ -177,7 +177,7 @@ public final class PipelineMachine {
     /** Begins to read a pipeline for a link or a backup. The caller must close the export. */
     public StateExport startExport(ObjectId id) {
         return new StateExport(
-                state, new PipelineView(state.require(id), state.outputs, crews), exports);
+                state, new PipelineView(state.require(id), state.outputs, workerTable), exports);
     }
 
     /**

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineStep;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineRecords;
-import io.hadron.core.pipeline.state.Blob;
-import io.hadron.core.pipeline.state.Output;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.state.OutputLane;
+import io.hadron.core.pipeline.state.PayloadRef;
+import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -31,7 +31,7 @@ final class CheckedRig extends Rig {
         static final Tamper NONE = new Tamper(input -> input, entry -> entry);
     }
 
-    private record InstanceRow(long offset, Phase phase, int run, List<StageRow> stages) {}
+    private record InstanceRow(long offset, InstancePhase phase, int run, List<StageRow> stages) {}
 
     private record StageRow(String name, StageState state, int attempts) {}
 
@@ -73,16 +73,16 @@ final class CheckedRig extends Rig {
         if (record.bytes() > 0) {
             ByteBuffer sealed = ByteBuffer.wrap(record.seal(log.size()));
             List<PipelineEntry> entries =
-                    PipelineRecords.entries(sealed).stream().map(tamper.stored).toList();
+                    PipelineLogCodec.entries(sealed).stream().map(tamper.stored).toList();
             log.add(
                     ByteBuffer.wrap(
-                            PipelineRecords.encode(
-                                    List.of(PipelineRecords.payloads(sealed)), entries)));
+                            PipelineLogCodec.encode(
+                                    List.of(PipelineLogCodec.payloads(sealed)), entries)));
         }
     }
 
     @Override
-    String read(Blob blob) {
+    String read(PayloadRef blob) {
         assertThat(blob.logOffset())
                 .as("a payload in the kept log")
                 .isGreaterThanOrEqualTo(machine.neededFrom());
@@ -183,7 +183,7 @@ final class CheckedRig extends Rig {
                         .toList());
     }
 
-    private PipelineModel.Unplaced unplaced(Output output) {
+    private PipelineModel.Unplaced unplaced(PendingOutput output) {
         return new PipelineModel.Unplaced(read(output.blob()), output.run(), output.hops());
     }
 

@@ -3,7 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.state.Output;
+import io.hadron.core.pipeline.state.PendingOutput;
 import org.junit.jupiter.api.Test;
 
 /** Nothing but a plain cancel ends an instance before a compensation that is due. */
@@ -27,7 +27,7 @@ class DueCompensationTest {
                                 .outputs()
                                 .getFirst()
                                 .letter())
-                .isEqualTo(new Output.Letter("mail", 1, "no"));
+                .isEqualTo(new PendingOutput.Letter("mail", 1, "no"));
     }
 
     @Test

@@ -8,15 +8,15 @@ import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.EventEntry;
-import io.hadron.core.pipeline.model.EventRecords;
+import io.hadron.core.pipeline.model.EventEntryCodec;
+import io.hadron.core.pipeline.model.EventOfferPosition;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.OfferPosition;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineRecords;
-import io.hadron.core.pipeline.model.SeenInput;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.model.SeenInputPrefix;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
-import io.hadron.core.pipeline.view.StraysView;
+import io.hadron.core.pipeline.view.StrayEventsView;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -29,8 +29,9 @@ class EventFormatTest {
     /** The entries of feature level 14. */
     private static final List<EventEntry> HISTORY =
             List.of(
-                    new EventEntry.OffersSeen(new ObjectId(5), 2, new SeenInput(9, 3)),
-                    new EventEntry.Handed(new ObjectId(5), 1, new OfferPosition(4, List.of(7L))));
+                    new EventEntry.OffersSeen(new ObjectId(5), 2, new SeenInputPrefix(9, 3)),
+                    new EventEntry.Handed(
+                            new ObjectId(5), 1, new EventOfferPosition(4, List.of(7L))));
 
     private static final String RECORD =
             """
@@ -39,8 +40,9 @@ class EventFormatTest {
             07061100002c0701052d07022f070102016b026f6b052f73686f7012
             """;
     private static final InputEvent EVENT = new InputEvent(5, 1, 0, 0, false, 0, 1, -77);
-    private static final Stray STRAY = new Stray(Stray.Kind.KEYLESS, 2, "k", "ok", "/shop", 9);
-    private static final OfferPosition POSITION = new OfferPosition(6, List.of(5L));
+    private static final StrayEventReport STRAY =
+            new StrayEventReport(StrayEventReport.Kind.KEYLESS, 2, "k", "ok", "/shop", 9);
+    private static final EventOfferPosition POSITION = new EventOfferPosition(6, List.of(5L));
     private static final List<PipelineEntry> ENTRIES =
             List.of(
                     new EventEntry.Forwarded(
@@ -59,8 +61,8 @@ class EventFormatTest {
 
     @Test
     void theEntriesKeepTheirBytes() {
-        byte[] record = PipelineRecords.encode(List.of(), ENTRIES);
-        assertThat(PipelineRecords.entries(ByteBuffer.wrap(record))).isEqualTo(ENTRIES);
+        byte[] record = PipelineLogCodec.encode(List.of(), ENTRIES);
+        assertThat(PipelineLogCodec.entries(ByteBuffer.wrap(record))).isEqualTo(ENTRIES);
         assertThat(ENTRIES.stream().<Class<?>>map(Object::getClass))
                 .contains(
                         Stream.of(EventEntry.class.getPermittedSubclasses())
@@ -83,7 +85,7 @@ class EventFormatTest {
                 PipelineMachine.restore(ByteBuffer.wrap(Rig.snapshot(rig.machine)), _ -> {})
                         .view()
                         .pipeline(ID);
-        StraysView strays = view.strays();
+        StrayEventsView strays = view.strays();
         assertThat(LongStream.range(0, 9).filter(strays::isOffered)).containsExactly(2L, 4L, 6L);
         assertThat(strays.keeps(-8)).isTrue();
         assertThat(strays.wasAwaited("ok")).isTrue();
@@ -97,10 +99,10 @@ class EventFormatTest {
     @Test
     void theEntriesOfTheHistoryKeepTheirBytes() {
         ByteWriter out = new ByteWriter();
-        HISTORY.forEach(entry -> EventRecords.write(out, entry));
+        HISTORY.forEach(entry -> EventEntryCodec.write(out, entry));
         byte[] bytes = out.toBytes();
         assertThat(bytes).containsExactly(60, 5, 2, 9, 6, 61, 5, 1, 4, 1, 7);
         ByteReader in = new ByteReader(ByteBuffer.wrap(bytes));
-        HISTORY.forEach(entry -> assertThat(PipelineRecords.read(in)).isEqualTo(entry));
+        HISTORY.forEach(entry -> assertThat(PipelineLogCodec.read(in)).isEqualTo(entry));
     }
 }

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
-import io.hadron.core.pipeline.decide.Resolution;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.decide.RetryChoice;
+import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.state.Blob;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
 import java.nio.ByteBuffer;
@@ -43,7 +43,7 @@ class FlowRig extends Rig {
         "refund on=pick,ship needs=charge.paid"
     };
 
-    private final Map<String, Worker> workers = new TreeMap<>();
+    private final Map<String, ConnectedWorker> workers = new TreeMap<>();
 
     FlowRig(String... stages) {
         define(10, false, stages);
@@ -146,16 +146,16 @@ class FlowRig extends Rig {
     }
 
     /** Returns all tasks of a stage that are due. */
-    List<Task> due(String stage) {
-        Worker worker = workers.computeIfAbsent(stage, _ -> join(stage, 0));
+    List<AssignedTask> due(String stage) {
+        ConnectedWorker worker = workers.computeIfAbsent(stage, _ -> join(stage, 0));
         step(new PipelineInput.WorkerDemands(worker, 100));
-        List<Task> tasks = offer();
+        List<AssignedTask> tasks = offer();
         step(new PipelineInput.WorkerDemands(worker, 0));
         return tasks;
     }
 
-    Task task(String stage) {
-        List<Task> tasks = due(stage);
+    AssignedTask task(String stage) {
+        List<AssignedTask> tasks = due(stage);
         assertThat(tasks).as(stage).hasSize(1);
         return tasks.getFirst();
     }
@@ -166,7 +166,7 @@ class FlowRig extends Rig {
     }
 
     /** Completes a task with a number of records for each output; -1 = absent. */
-    List<String> done(Task task, int... records) {
+    List<String> done(AssignedTask task, int... records) {
         List<PipelineEntry.Piece> pieces = new ArrayList<>();
         List<ByteBuffer> all = new ArrayList<>();
         int absent = 0;
@@ -189,14 +189,14 @@ class FlowRig extends Rig {
                 .isTrue();
         return task.inputs().stream()
                 .skip(1)
-                .map(blob -> Blob.TIMEOUT.equals(blob) ? "timeout" : read(blob))
+                .map(blob -> PayloadRef.TIMEOUT.equals(blob) ? "timeout" : read(blob))
                 .toList();
     }
 
     /** Fails attempts of the only task of a stage with an unknown outcome, and returns the last. */
-    Task lose(String stage, int attempts) {
-        Task task = task(stage);
-        assertThat(fail(task, new Retry.After(0))).isTrue();
+    AssignedTask lose(String stage, int attempts) {
+        AssignedTask task = task(stage);
+        assertThat(fail(task, new RetryChoice.After(0))).isTrue();
         return attempts == 1 ? task : lose(stage, attempts - 1);
     }
 
@@ -205,12 +205,13 @@ class FlowRig extends Rig {
         step(new PipelineInput.TimePassed(0));
     }
 
-    PipelineOutcome resolve(String stage, int item, Resolution result) {
+    PipelineOutcome resolve(String stage, int item, TaskResolution result) {
         return step(new PipelineInput.Resolve(ID, 0, stage, item, result, "me")).outcome();
     }
 
     /** Names an attempt on the channel of a worker. */
-    PipelineOutcome resume(Worker worker, Task task, PipelineInput.Purpose purpose) {
+    PipelineOutcome resume(
+            ConnectedWorker worker, AssignedTask task, PipelineInput.Purpose purpose) {
         return step(new PipelineInput.Resume(
                         worker,
                         task.offset(),
@@ -223,10 +224,10 @@ class FlowRig extends Rig {
     }
 
     /** Resumes an attempt on a new channel, and returns its task there. */
-    Task resumed(Task task) {
-        Worker worker = join(task.spec().name(), 0);
+    AssignedTask resumed(AssignedTask task) {
+        ConnectedWorker worker = join(task.spec().name(), 0);
         var resumed = (PipelineOutcome.Resumed) resume(worker, task, PipelineInput.Purpose.RESULT);
-        return new Task(
+        return new AssignedTask(
                 worker,
                 resumed.token(),
                 task.offset(),
@@ -244,15 +245,15 @@ class FlowRig extends Rig {
     }
 
     /** Returns a task that its worker may begin without asking. */
-    Task pushed(String stage) {
-        Worker worker = join(stage, 1);
-        Task task = offer().getFirst();
+    AssignedTask pushed(String stage) {
+        ConnectedWorker worker = join(stage, 1);
+        AssignedTask task = offer().getFirst();
         step(new PipelineInput.WorkerDraining(worker));
         return task;
     }
 
-    void reject(Task task) {
-        assertThat(fail(task, new Retry.Never())).isTrue();
+    void reject(AssignedTask task) {
+        assertThat(fail(task, new RetryChoice.Never())).isTrue();
     }
 
     /** Gives an order, and returns why it does not fit; empty if it is accepted. */

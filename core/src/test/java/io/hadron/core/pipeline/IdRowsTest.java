@@ -6,7 +6,7 @@ import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.CopyItem;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.rows.RowBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -164,7 +164,7 @@ class IdRowsTest {
         HexFormat hex = HexFormat.of();
         assertThat(
                         hex.formatHex(
-                                PipelineRecords.encode(
+                                PipelineLogCodec.encode(
                                         List.of(), List.of(new PipelineEntry.IdsClosed(Rig.ID)))))
                 .isEqualTo("70000000005207");
         RowRig rig = atLevel16(RowRig.NO_HEAP);

@@ -7,8 +7,8 @@ import io.hadron.core.model.Ordering;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.model.PipelineRecords;
-import io.hadron.core.pipeline.state.SnapshotWriter;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.state.PipelineSnapshotWriter;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.rows.DamagedRowException;
 import io.hadron.core.rows.RowBudget;
@@ -77,7 +77,7 @@ class InstanceRowsTest {
         rig.step(new PipelineInput.Safeguard());
         LongStream.rangeClosed(1, MANY).forEach(rig::start);
         rig.checkpoint();
-        assertThat(rig.stored).startsWith(SnapshotWriter.SAFEGUARDED);
+        assertThat(rig.stored).startsWith(PipelineSnapshotWriter.SAFEGUARDED);
         assertThat(rig.disk.keys()).isEmpty();
         rig.step(new PipelineInput.BeginRows());
         while (rig.machine.wantsCheckpoint()) {
@@ -253,7 +253,7 @@ class InstanceRowsTest {
         HexFormat hex = HexFormat.of();
         List<PipelineEntry> entries =
                 List.of(new PipelineEntry.RowsBegun(), new PipelineEntry.Paced(Rig.ID, 3));
-        assertThat(hex.formatHex(PipelineRecords.encode(List.of(), entries)))
+        assertThat(hex.formatHex(PipelineLogCodec.encode(List.of(), entries)))
                 .isEqualTo("700000000050510703");
         RowRig rig = waiting(1);
         rig.define(1, Ordering.KEY, 10, false, Rig.CHAIN);

@@ -3,7 +3,7 @@ package io.hadron.core.pipeline;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ final class ModelInstance {
     final List<Stage> stages;
 
     /** QUEUED stands for all waiting phases; {@link ModelPipeline#phase} tells them apart. */
-    Phase phase = Phase.QUEUED;
+    InstancePhase phase = InstancePhase.QUEUED;
 
     /** The place in the line of its key; 0 = none. */
     long ticket;

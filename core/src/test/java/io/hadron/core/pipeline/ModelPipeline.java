@@ -4,7 +4,7 @@ import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
@@ -27,7 +27,7 @@ final class ModelPipeline {
     long lost;
 
     private final List<ModelInstance> history = new ArrayList<>();
-    private final List<Phase> ends = new ArrayList<>();
+    private final List<InstancePhase> ends = new ArrayList<>();
     private long started;
     private long tickets;
 
@@ -40,7 +40,7 @@ final class ModelPipeline {
             lineUp(instance);
         }
         if (event.truncated() || event.hops() >= PipelineLimits.HOPS) {
-            instance.phase = Phase.PARKED;
+            instance.phase = InstancePhase.PARKED;
             instance.begin(StageState.PARKED);
         }
     }
@@ -61,7 +61,7 @@ final class ModelPipeline {
     /** Returns false if no delay has ended. */
     boolean wake(long wallMs) {
         List<ModelInstance> due =
-                in(Phase.DELAYED).stream()
+                in(InstancePhase.DELAYED).stream()
                         .filter(instance -> instance.dueMs <= wallMs)
                         .sorted(Comparator.comparingLong(instance -> instance.dueMs))
                         .toList();
@@ -72,26 +72,27 @@ final class ModelPipeline {
         return !due.isEmpty();
     }
 
-    Phase phase(ModelInstance instance) {
-        if (instance.phase != Phase.QUEUED) {
+    InstancePhase phase(ModelInstance instance) {
+        if (instance.phase != InstancePhase.QUEUED) {
             return instance.phase;
         }
         for (ModelInstance other : instances.values()) {
             if (other.event.keyHash() == instance.event.keyHash()
                     && other.ticket > 0
                     && other.ticket < instance.ticket) {
-                return Phase.BEHIND_KEY;
+                return InstancePhase.BEHIND_KEY;
             }
         }
-        return instance.dueMs > 0 ? Phase.DELAYED : Phase.QUEUED;
+        return instance.dueMs > 0 ? InstancePhase.DELAYED : InstancePhase.QUEUED;
     }
 
     /** Makes all progress that needs no input. */
     void settle() {
-        in(Phase.RUNNING).forEach(this::advance);
-        while (in(Phase.RUNNING).size() < spec.maxParallel() && !in(Phase.QUEUED).isEmpty()) {
-            ModelInstance next = in(Phase.QUEUED).getFirst();
-            next.phase = Phase.RUNNING;
+        in(InstancePhase.RUNNING).forEach(this::advance);
+        while (in(InstancePhase.RUNNING).size() < spec.maxParallel()
+                && !in(InstancePhase.QUEUED).isEmpty()) {
+            ModelInstance next = in(InstancePhase.QUEUED).getFirst();
+            next.phase = InstancePhase.RUNNING;
             advance(next);
         }
         shortenHistory(spec.history());
@@ -100,14 +101,14 @@ final class ModelPipeline {
     private void advance(ModelInstance instance) {
         instance.begin(StageState.READY);
         if (instance.in(StageState.DONE).equals(instance.stages)) {
-            end(instance, Phase.DONE);
+            end(instance, InstancePhase.DONE);
         } else if (instance.in(StageState.READY).isEmpty()
                 && instance.in(StageState.RUNNING).isEmpty()) {
-            instance.phase = Phase.PARKED;
+            instance.phase = InstancePhase.PARKED;
         }
     }
 
-    void end(ModelInstance instance, Phase phase) {
+    void end(ModelInstance instance, InstancePhase phase) {
         instance.phase = phase;
         instance.ticket = 0;
         instance.dueMs = 0;
@@ -146,7 +147,7 @@ final class ModelPipeline {
         if (history.contains(instance)) {
             return Refusal.ENDED;
         }
-        end(instance, Phase.CANCELLED);
+        end(instance, InstancePhase.CANCELLED);
         return null;
     }
 
@@ -160,7 +161,10 @@ final class ModelPipeline {
         }
         parked.forEach(ModelInstance.Stage::reset);
         instance.hops %= PipelineLimits.HOPS;
-        instance.phase = instance.phase == Phase.RUNNING ? Phase.RUNNING : Phase.QUEUED;
+        instance.phase =
+                instance.phase == InstancePhase.RUNNING
+                        ? InstancePhase.RUNNING
+                        : InstancePhase.QUEUED;
         return null;
     }
 
@@ -172,7 +176,7 @@ final class ModelPipeline {
                 .filter(stage -> name.isEmpty() || stage.isOrFollows(name))
                 .forEach(ModelInstance.Stage::reset);
         instance.run++;
-        instance.phase = Phase.QUEUED;
+        instance.phase = InstancePhase.QUEUED;
         lineUp(instance);
         return null;
     }
@@ -186,7 +190,7 @@ final class ModelPipeline {
         return instances.values().stream().flatMap(instance -> instance.stages.stream());
     }
 
-    List<ModelInstance> in(Phase phase) {
+    List<ModelInstance> in(InstancePhase phase) {
         return where(instance -> phase(instance) == phase);
     }
 
@@ -197,12 +201,12 @@ final class ModelPipeline {
     PipelineView.Counts counts() {
         return new PipelineView.Counts(
                 instances.size() - history.size(),
-                in(Phase.RUNNING).size(),
+                in(InstancePhase.RUNNING).size(),
                 where(instance -> !instance.in(StageState.PARKED).isEmpty()).size(),
                 started,
-                Collections.frequency(ends, Phase.DONE),
-                Collections.frequency(ends, Phase.CANCELLED),
-                Collections.frequency(ends, Phase.DEAD_LETTERED),
+                Collections.frequency(ends, InstancePhase.DONE),
+                Collections.frequency(ends, InstancePhase.CANCELLED),
+                Collections.frequency(ends, InstancePhase.DEAD_LETTERED),
                 lost);
     }
 }

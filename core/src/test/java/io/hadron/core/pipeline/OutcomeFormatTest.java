@@ -2,13 +2,13 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Resolution;
-import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -61,13 +61,13 @@ class OutcomeFormatTest {
         rig.unique = true;
         rig.define(10, true, stages);
         trigger(rig, 0);
-        Task task = rig.pushed("charge");
+        AssignedTask task = rig.pushed("charge");
         rig.step(new PipelineInput.GiveBack(task.worker(), task.token()));
         rig.take(rig.task("charge"));
         rig.failOver();
         rig.tick(Rig.TIMEOUT_MS);
         rig.lose("charge", 3);
-        rig.resolve("charge", -1, new Resolution.Rejected("none"));
+        rig.resolve("charge", -1, new TaskResolution.Rejected("none"));
         rig.give(Order.REDRIVE, 0, "");
         rig.run("charge", 1, 1);
         rig.step(new PipelineInput.ForgetIds(Rig.ID, true));
@@ -109,7 +109,7 @@ class OutcomeFormatTest {
     void theLogHasEveryEntry() {
         assertThat(
                         orders().log.stream()
-                                .flatMap(record -> PipelineRecords.entries(record).stream())
+                                .flatMap(record -> PipelineLogCodec.entries(record).stream())
                                 .<Class<?>>map(Object::getClass))
                 .contains(PipelineEntry.OutcomeEntry.class.getPermittedSubclasses());
     }

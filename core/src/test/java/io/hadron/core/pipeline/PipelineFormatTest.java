@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -64,12 +64,12 @@ class PipelineFormatTest {
         rig.step(new PipelineInput.RangeUndecided(Rig.ID, 5, 8));
         rig.now = 1_200;
         rig.step(new PipelineInput.TimePassed(0));
-        List<Task> tasks = Rig.tasks(rig.step(new PipelineInput.OfferTasks(10)));
+        List<AssignedTask> tasks = Rig.tasks(rig.step(new PipelineInput.OfferTasks(10)));
         rig.complete(tasks.get(0));
         rig.step(new PipelineInput.BatchPlaced(Rig.TARGET, OptionalLong.of(40)));
-        rig.fail(tasks.get(1), new Retry.AfterBackOff());
+        rig.fail(tasks.get(1), new RetryChoice.AfterBackOff());
         rig.define(3, Ordering.KEY, 5, true, Rig.CHAIN);
-        rig.fail(tasks.get(2), new Retry.Never());
+        rig.fail(tasks.get(2), new RetryChoice.Never());
         rig.order(Order.CANCEL, 4, "");
         rig.step(
                 new PipelineInput.MovePayloads(
@@ -87,7 +87,7 @@ class PipelineFormatTest {
     @Test
     void theRecordHasEveryKindOfEntry() {
         assertThat(
-                        PipelineRecords.entries(bytes(RECORD)).stream()
+                        PipelineLogCodec.entries(bytes(RECORD)).stream()
                                 .<Class<?>>map(Object::getClass)
                                 .distinct()
                                 .toList())
@@ -107,7 +107,7 @@ class PipelineFormatTest {
                                                 && kind != PipelineEntry.KeysChosen.class
                                                 && kind != PipelineEntry.Unmatched.class)
                                 .toList());
-        assertThat(PipelineRecords.entries(bytes("70000000000d01020e07030f0704")))
+        assertThat(PipelineLogCodec.entries(bytes("70000000000d01020e07030f0704")))
                 .containsExactly(
                         new PipelineEntry.Upgraded(1, 2),
                         new PipelineEntry.Unmatched(Rig.ID, 3),

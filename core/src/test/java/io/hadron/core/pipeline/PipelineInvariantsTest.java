@@ -26,7 +26,7 @@ import io.hadron.core.pipeline.model.PipelineEntry.Taken;
 import io.hadron.core.pipeline.model.PipelineEntry.Unmatched;
 import io.hadron.core.pipeline.model.PipelineEntry.Upgraded;
 import io.hadron.core.pipeline.model.PipelineEntry.Woken;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalInt;
@@ -98,7 +98,7 @@ class PipelineInvariantsTest {
 
     private void stops(String message, PipelineEntry... entries) {
         PipelineMachine follower = rig.replay(PipelineMachine.create(), 0);
-        ByteBuffer record = ByteBuffer.wrap(PipelineRecords.encode(List.of(), List.of(entries)));
+        ByteBuffer record = ByteBuffer.wrap(PipelineLogCodec.encode(List.of(), List.of(entries)));
         assertThatThrownBy(() -> follower.replay(record, rig.log.size()))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining(message);

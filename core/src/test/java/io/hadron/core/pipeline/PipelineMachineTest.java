@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.decide.RetryChoice;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.state.Output;
 import io.hadron.core.pipeline.state.OutputLane;
+import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
@@ -30,11 +30,11 @@ class PipelineMachineTest {
         rig.join("b", 1);
         rig.start(0);
         assertThat(rig.complete(rig.offer().getFirst())).isTrue();
-        Task second = rig.offer().getFirst();
+        AssignedTask second = rig.offer().getFirst();
         assertThat(second.inputs()).extracting(rig::read).containsExactly("event 0", "a.x 0");
         assertThat(rig.complete(second)).isTrue();
         assertThat(rig.complete(second)).as("a second completion").isFalse();
-        assertThat(rig.phases()).containsExactly(Phase.DONE);
+        assertThat(rig.phases()).containsExactly(InstancePhase.DONE);
     }
 
     @Test
@@ -42,12 +42,12 @@ class PipelineMachineTest {
         rig.join("a", 5);
         rig.start(0, PipelineLimits.HOPS - 1, 0, false);
         long looping = rig.start(0, PipelineLimits.HOPS, 0, false);
-        assertThat(rig.phases()).containsExactly(Phase.RUNNING, Phase.PARKED);
+        assertThat(rig.phases()).containsExactly(InstancePhase.RUNNING, InstancePhase.PARKED);
         assertThat(rig.order(Order.RETRY, looping, "")).isNull();
         rig.offer().forEach(rig::complete);
         assertThat(rig.machine.view().lanes().getFirst().batches())
                 .flatExtracting(OutputLane.Batch::outputs)
-                .extracting(Output::hops)
+                .extracting(PendingOutput::hops)
                 .containsExactly(PipelineLimits.HOPS, 1);
     }
 
@@ -60,14 +60,14 @@ class PipelineMachineTest {
         assertThat(rig.order(Order.RETRY, large, "")).isEqualTo(Refusal.TRUNCATED);
         assertThat(rig.order(Order.CANCEL, large, "")).isNull();
         assertThat(rig.order(Order.RERUN, large, "")).isEqualTo(Refusal.TRUNCATED);
-        assertThat(rig.phases()).containsExactly(Phase.CANCELLED, Phase.RUNNING);
+        assertThat(rig.phases()).containsExactly(InstancePhase.CANCELLED, InstancePhase.RUNNING);
     }
 
     @Test
     void maxParallelIgnoresParkedInstancesAndThoseBehindThem() {
         rig.join("a", 5);
         rig.start(5);
-        rig.fail(rig.offer().getFirst(), new Retry.Never());
+        rig.fail(rig.offer().getFirst(), new RetryChoice.Never());
         rig.start(5);
         rig.start(5);
         assertThat(rig.view().room()).isEqualTo(2);
@@ -77,11 +77,11 @@ class PipelineMachineTest {
         rig.order(Order.RETRY, 0, "");
         assertThat(rig.phases())
                 .containsExactly(
-                        Phase.QUEUED,
-                        Phase.BEHIND_KEY,
-                        Phase.BEHIND_KEY,
-                        Phase.RUNNING,
-                        Phase.RUNNING);
+                        InstancePhase.QUEUED,
+                        InstancePhase.BEHIND_KEY,
+                        InstancePhase.BEHIND_KEY,
+                        InstancePhase.RUNNING,
+                        InstancePhase.RUNNING);
     }
 
     @Test
@@ -89,14 +89,14 @@ class PipelineMachineTest {
         rig.join("a", 5);
         rig.start(0);
         rig.start(0);
-        List<Task> first = rig.offer();
+        List<AssignedTask> first = rig.offer();
         rig.take(first.getFirst());
-        Worker idle = rig.join("a", 5);
+        ConnectedWorker idle = rig.join("a", 5);
         rig.now += 1_999;
         assertThat(rig.offer()).isEmpty();
         rig.now += 1;
         assertThat(rig.offer())
-                .extracting(Task::worker, Task::offset, Task::attempt)
+                .extracting(AssignedTask::worker, AssignedTask::offset, AssignedTask::attempt)
                 .containsExactly(tuple(idle, 1L, 1));
         assertThat(rig.complete(first.getLast())).as("the stolen task").isFalse();
         assertThat(rig.complete(first.getFirst())).as("the taken task").isTrue();
@@ -108,30 +108,30 @@ class PipelineMachineTest {
         rig.start(0);
         assertThat(rig.offer()).hasSize(1);
         for (int i = 0; i < 3; i++) {
-            Worker later = rig.join("a", 1);
+            ConnectedWorker later = rig.join("a", 1);
             rig.now += i == 0 ? 2_000 : 500;
             assertThat(rig.offer())
-                    .extracting(Task::worker, Task::attempt)
+                    .extracting(AssignedTask::worker, AssignedTask::attempt)
                     .containsExactly(tuple(later, 1));
         }
     }
 
     @Test
     void aTaskThatWaitsAtAWorkerDoesNotBeginInAPause() {
-        Worker worker = rig.join("a", 5);
+        ConnectedWorker worker = rig.join("a", 5);
         rig.start(0);
-        Task held = rig.offer().getFirst();
+        AssignedTask held = rig.offer().getFirst();
         rig.step(new PipelineInput.SetPaused(Rig.ID, true));
         assertThat(rig.accepts(new PipelineInput.TakeDurably(worker, held.token()))).isFalse();
         rig.step(new PipelineInput.SetPaused(Rig.ID, false));
-        assertThat(rig.offer()).extracting(Task::attempt).containsExactly(1);
+        assertThat(rig.offer()).extracting(AssignedTask::attempt).containsExactly(1);
     }
 
     @Test
     void aTaskThatBeganBeforeAPauseKeepsItsResult() {
         rig.join("a", 5);
         rig.start(0);
-        Task begun = rig.offer().getFirst();
+        AssignedTask begun = rig.offer().getFirst();
         rig.step(new PipelineInput.SetPaused(Rig.ID, true));
         rig.now += 500;
         rig.take(begun);
@@ -142,7 +142,7 @@ class PipelineMachineTest {
     void aCompletionAfterTheTimeLimitHasNoOutputs() {
         rig.join("a", 5);
         rig.start(0);
-        Task late = rig.offer().getFirst();
+        AssignedTask late = rig.offer().getFirst();
         rig.take(late);
         rig.now += Rig.TIMEOUT_MS;
         rig.step(new PipelineInput.TimePassed(0));
@@ -158,7 +158,9 @@ class PipelineMachineTest {
         rig.start(5);
         rig.unmatched(3);
         rig.failOver();
-        assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.RUNNING, Phase.BEHIND_KEY);
+        assertThat(rig.phases())
+                .containsExactly(
+                        InstancePhase.DELAYED, InstancePhase.RUNNING, InstancePhase.BEHIND_KEY);
         assertThat(rig.view().room()).isEqualTo(1);
         assertThat(rig.view().unmatched()).isEqualTo(3);
         rig.now += 500;
@@ -171,18 +173,22 @@ class PipelineMachineTest {
         rig.start(5, 0, rig.now + 500, false);
         rig.start(5, 0, rig.now + 900, false);
         rig.start(5);
-        assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.BEHIND_KEY, Phase.BEHIND_KEY);
+        assertThat(rig.phases())
+                .containsExactly(
+                        InstancePhase.DELAYED, InstancePhase.BEHIND_KEY, InstancePhase.BEHIND_KEY);
         rig.step(new PipelineInput.Upgrade());
-        assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.DELAYED, Phase.RUNNING);
+        assertThat(rig.phases())
+                .containsExactly(
+                        InstancePhase.DELAYED, InstancePhase.DELAYED, InstancePhase.RUNNING);
     }
 
     @Test
     void aRerunDoesNotWaitForTheDelayOfItsEvent() {
         long delayed = rig.start(0, 0, rig.now + 60_000, false);
-        assertThat(rig.phases()).containsExactly(Phase.DELAYED);
+        assertThat(rig.phases()).containsExactly(InstancePhase.DELAYED);
         rig.order(Order.CANCEL, delayed, "");
         rig.order(Order.RERUN, delayed, "");
-        assertThat(rig.phases()).containsExactly(Phase.RUNNING);
+        assertThat(rig.phases()).containsExactly(InstancePhase.RUNNING);
     }
 
     @Test
@@ -205,17 +211,17 @@ class PipelineMachineTest {
         rig.join("a", 5);
         rig.start(0);
         rig.start(0);
-        List<Task> tasks = rig.offer();
-        rig.fail(tasks.getFirst(), new Retry.After(500));
+        List<AssignedTask> tasks = rig.offer();
+        rig.fail(tasks.getFirst(), new RetryChoice.After(500));
         rig.take(tasks.getLast());
         rig.failOver();
         rig.join("a", 5);
         assertThat(rig.offer())
-                .extracting(Task::offset, Task::attempt)
+                .extracting(AssignedTask::offset, AssignedTask::attempt)
                 .containsExactly(tuple(1L, 2));
         rig.now += 500;
         assertThat(rig.offer())
-                .extracting(Task::offset, Task::attempt)
+                .extracting(AssignedTask::offset, AssignedTask::attempt)
                 .containsExactly(tuple(0L, 2));
     }
 

@@ -3,15 +3,15 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.ModelInstance.Stage;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
 import io.hadron.core.pipeline.decide.PipelineStep;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.decide.RetryChoice;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -42,9 +42,9 @@ final class PipelineModel {
     long unmatched;
     boolean paused;
 
-    private final Map<Worker, Integer> windows = new LinkedHashMap<>();
-    private final Set<Worker> pulling = new HashSet<>();
-    private final SortedMap<Long, Worker> held = new TreeMap<>();
+    private final Map<ConnectedWorker, Integer> windows = new LinkedHashMap<>();
+    private final Set<ConnectedWorker> pulling = new HashSet<>();
+    private final SortedMap<Long, ConnectedWorker> held = new TreeMap<>();
     private long now;
     private long lastChangeMs;
     private long shiftMs;
@@ -58,7 +58,7 @@ final class PipelineModel {
         lastChangeMs = now;
         shiftMs = now - driverMs;
         wallAheadMs = 0;
-        failAll(pipeline.stages(), new Retry.After(0));
+        failAll(pipeline.stages(), new RetryChoice.After(0));
         pipeline.stages().forEach(stage -> stage.token = 0);
         windows.clear();
         held.clear();
@@ -147,7 +147,7 @@ final class PipelineModel {
                 pipeline.stages()
                         .filter(stage -> stage.deadlineMs <= now)
                         .sorted(byDeadline.thenComparingLong(stage -> stage.token)),
-                new Retry.AfterBackOff());
+                new RetryChoice.AfterBackOff());
         if (pipeline.wake(driverMs + aheadMs)) {
             changed();
         }
@@ -163,7 +163,7 @@ final class PipelineModel {
                 next = Math.min(next, stage.dueMs - shiftMs);
             }
         }
-        for (ModelInstance delayed : pipeline.in(Phase.DELAYED)) {
+        for (ModelInstance delayed : pipeline.in(InstancePhase.DELAYED)) {
             next = Math.min(next, delayed.dueMs - wallAheadMs);
         }
         return next;
@@ -180,10 +180,10 @@ final class PipelineModel {
         return actual;
     }
 
-    private void leave(Worker worker) {
+    private void leave(ConnectedWorker worker) {
         for (long token : List.copyOf(held.keySet())) {
             if (worker.equals(held.get(token))) {
-                failAll(Stream.ofNullable(live(token)), new Retry.After(0));
+                failAll(Stream.ofNullable(live(token)), new RetryChoice.After(0));
                 giveBack(token);
             }
         }
@@ -191,7 +191,7 @@ final class PipelineModel {
     }
 
     private void offered(PipelineStep step) {
-        for (Task task : Rig.tasks(step)) {
+        for (AssignedTask task : Rig.tasks(step)) {
             ModelInstance instance = pipeline.instances.get(task.offset());
             assertThat(instance).as("model: the instance of %s", task).isNotNull();
             Stage stage = instance.stage(task.spec().name());
@@ -234,7 +234,7 @@ final class PipelineModel {
                 && windows.keySet().stream().anyMatch(worker -> canTake(worker, stage));
     }
 
-    private boolean canTake(Worker worker, Stage stage) {
+    private boolean canTake(ConnectedWorker worker, Stage stage) {
         return worker.stage().equals(stage.spec.name())
                 && (pulling.contains(worker) ? 0 : Collections.frequency(held.values(), worker))
                         < windows.getOrDefault(worker, 0);
@@ -289,7 +289,7 @@ final class PipelineModel {
         results.forEach(bytes -> send(stage.instance(), Rig.text(bytes)));
     }
 
-    private void failAll(Stream<Stage> stages, Retry retry) {
+    private void failAll(Stream<Stage> stages, RetryChoice retry) {
         for (Stage stage : stages.toList()) {
             if (stage.state == StageState.RUNNING) {
                 change(() -> fail(stage, retry));
@@ -297,17 +297,18 @@ final class PipelineModel {
         }
     }
 
-    private void fail(Stage stage, Retry retry) {
+    private void fail(Stage stage, RetryChoice retry) {
         stage.token = 0;
-        if (!(retry instanceof Retry.Never) && stage.attempts < stage.spec.maxAttempts()) {
+        if (!(retry instanceof RetryChoice.Never) && stage.attempts < stage.spec.maxAttempts()) {
             long backOffMs = stage.spec.backoff().delayAfter(stage.attempts).toMillis();
             stage.state = StageState.READY;
-            stage.dueMs = now + (retry instanceof Retry.After(long delayMs) ? delayMs : backOffMs);
+            stage.dueMs =
+                    now + (retry instanceof RetryChoice.After(long delayMs) ? delayMs : backOffMs);
         } else if (pipeline.spec.deadLetter() == null) {
             stage.state = StageState.PARKED;
         } else {
             send(stage.instance(), "event " + stage.instance().event.offset());
-            pipeline.end(stage.instance(), Phase.DEAD_LETTERED);
+            pipeline.end(stage.instance(), InstancePhase.DEAD_LETTERED);
         }
     }
 

@@ -14,7 +14,7 @@ import io.hadron.core.pipeline.decide.PipelineInput.TimePassed;
 import io.hadron.core.pipeline.decide.PipelineInput.WorkerDraining;
 import io.hadron.core.pipeline.decide.PipelineInput.WorkerJoined;
 import io.hadron.core.pipeline.decide.PipelineInput.WorkerLeft;
-import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Placed;
 import io.hadron.core.pipeline.model.PipelineEntry.Taken;
@@ -52,7 +52,7 @@ class PipelineModelTest {
                 decided(
                         "every failure is retried at once",
                         Fail.class,
-                        in -> new Fail(in.worker(), in.token(), 5, "no", new Retry.After(0))),
+                        in -> new Fail(in.worker(), in.token(), 5, "no", new RetryChoice.After(0))),
                 decided(
                         "an extension is ignored",
                         Extend.class,

@@ -3,14 +3,14 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
-import io.hadron.core.pipeline.decide.Crews;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.decide.PipelineWorkers;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.PipelineProgress;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.state.PipelineSnapshotReader;
 import io.hadron.core.pipeline.state.PipelineState;
-import io.hadron.core.pipeline.state.SnapshotReader;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.core.rows.Rows;
@@ -36,7 +36,7 @@ class PipelineProgressTest {
         rig.complete(rig.offer().getFirst());
         rig.start(2);
 
-        assertThat(rig.phases()).containsExactly(Phase.DONE, Phase.RUNNING);
+        assertThat(rig.phases()).containsExactly(InstancePhase.DONE, InstancePhase.RUNNING);
         assertThat(rig.view().unfinishedInstances(0, 10)).containsExactly(0L, 1L);
         rig.placeAll();
         assertThat(rig.view().unfinishedInstances(0, 10)).containsExactly(1L);
@@ -49,8 +49,8 @@ class PipelineProgressTest {
         rig.seal();
         byte[] snapshot = Rig.snapshot(rig.machine);
         PipelineState state =
-                SnapshotReader.decode(ByteBuffer.wrap(snapshot), Rows.none(), _ -> {});
-        PipelineView view = new PipelinesView(state, new Crews(state)).pipeline(Rig.ID);
+                PipelineSnapshotReader.decode(ByteBuffer.wrap(snapshot), Rows.none(), _ -> {});
+        PipelineView view = new PipelinesView(state, new PipelineWorkers(state)).pipeline(Rig.ID);
 
         assertThat(snapshot).startsWith(3).endsWith(3, 0, 50, 10, 60, 20, 70);
         assertThat(view.keyIds()).isEqualTo(Map.of(0L, 50L, 10L, 60L, 20L, 70L));
@@ -67,7 +67,7 @@ class PipelineProgressTest {
         List<PipelineEntry> entries =
                 List.of(new PipelineEntry.Restored(Rig.ID, SAVED.endingAt(3, 60), 5));
         byte[] bytes = {'p', 0, 0, 0, 0, 16, 7, 3, 1, 2, 3, 2, 0, 50, 3, 60, 5};
-        assertThat(PipelineRecords.encode(List.of(), entries)).isEqualTo(bytes);
-        assertThat(PipelineRecords.entries(ByteBuffer.wrap(bytes))).isEqualTo(entries);
+        assertThat(PipelineLogCodec.encode(List.of(), entries)).isEqualTo(bytes);
+        assertThat(PipelineLogCodec.entries(ByteBuffer.wrap(bytes))).isEqualTo(entries);
     }
 }

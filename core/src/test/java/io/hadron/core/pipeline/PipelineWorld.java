@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineStep;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
@@ -36,17 +36,17 @@ final class PipelineWorld {
                     Rig.stage("b", List.of("a.x"), "x"),
                     Rig.stage("c", List.of("a.x"), "x", "y"),
                     Rig.stage("d", List.of("b.x", "c.y")));
-    private static final List<Retry> RETRIES =
+    private static final List<RetryChoice> RETRIES =
             List.of(
-                    new Retry.AfterBackOff(),
-                    new Retry.Never(),
-                    new Retry.After(0),
-                    new Retry.After(700));
+                    new RetryChoice.AfterBackOff(),
+                    new RetryChoice.Never(),
+                    new RetryChoice.After(0),
+                    new RetryChoice.After(700));
 
     private final Random random;
     private final CheckedRig rig;
-    private final List<Task> tasks = new ArrayList<>();
-    private final List<Worker> workers = new ArrayList<>();
+    private final List<AssignedTask> tasks = new ArrayList<>();
+    private final List<ConnectedWorker> workers = new ArrayList<>();
 
     PipelineWorld(long seed, CheckedRig.Tamper tamper) {
         this.random = new Random(seed);
@@ -127,7 +127,7 @@ final class PipelineWorld {
     private void join(String stage) {
         if (rig.step(new PipelineInput.WorkerJoined(Rig.ID, stage, "w" + random.nextInt(3), 3))
                         .outcome()
-                instanceof PipelineOutcome.Joined(Worker worker)) {
+                instanceof PipelineOutcome.Joined(ConnectedWorker worker)) {
             workers.add(worker);
         }
     }
@@ -142,7 +142,7 @@ final class PipelineWorld {
         }
     }
 
-    private PipelineInput limit(Worker worker) {
+    private PipelineInput limit(ConnectedWorker worker) {
         return oneIn(2)
                 ? new PipelineInput.WorkerDraining(worker)
                 : new PipelineInput.WorkerDemands(worker, random.nextInt(4));
@@ -186,7 +186,7 @@ final class PipelineWorld {
     private void offer() {
         PipelineStep step = rig.step(new PipelineInput.OfferTasks(oneIn(4) ? 1 : 100));
         rig.seal();
-        for (Task task : Rig.tasks(step)) {
+        for (AssignedTask task : Rig.tasks(step)) {
             List<String> expected =
                     Stream.concat(Stream.of("event"), task.spec().dependencies().stream())
                             .map(name -> name + " " + task.offset())
@@ -202,7 +202,7 @@ final class PipelineWorld {
         if (tasks.isEmpty()) {
             return;
         }
-        Task task = pick(tasks);
+        AssignedTask task = pick(tasks);
         switch (random.nextInt(12)) {
             case 0, 1 -> rig.take(task);
             case 2 -> rig.step(new PipelineInput.TakeDurably(task.worker(), task.token()));

@@ -4,20 +4,20 @@ import static io.hadron.core.pipeline.Rig.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.EventInput;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.Purpose;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
-import io.hadron.core.pipeline.decide.Resolution;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.decide.RetryChoice;
+import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -38,14 +38,14 @@ final class RandomPlay {
 
     /** A task as its worker knows it. */
     private static final class Job {
-        final Task task;
+        final AssignedTask task;
         final Key key;
-        Worker worker;
+        ConnectedWorker worker;
         long token;
         StageSpec spec;
         boolean begun;
 
-        Job(Task task) {
+        Job(AssignedTask task) {
             this.task = task;
             key =
                     new Key(
@@ -62,7 +62,7 @@ final class RandomPlay {
     FlowRig rig = new FlowRig("s0");
     private final Random random;
     private final RandomRevisions revisions;
-    private final List<Worker> workers = new ArrayList<>();
+    private final List<ConnectedWorker> workers = new ArrayList<>();
     private final List<Job> jobs = new ArrayList<>();
     private PipelineMachine follower = PipelineMachine.create();
 
@@ -222,7 +222,7 @@ final class RandomPlay {
 
     private boolean join(String stage) {
         if (rig.step(new PipelineInput.WorkerJoined(ID, stage, "w", 3)).outcome()
-                instanceof PipelineOutcome.Joined(Worker worker)) {
+                instanceof PipelineOutcome.Joined(ConnectedWorker worker)) {
             if (oneIn(3)) {
                 rig.step(new PipelineInput.WorkerDemands(worker, 2));
             }
@@ -310,10 +310,12 @@ final class RandomPlay {
                                     job.token,
                                     5,
                                     "lost",
-                                    oneIn(3) ? new Retry.AfterBackOff() : new Retry.After(0));
+                                    oneIn(3)
+                                            ? new RetryChoice.AfterBackOff()
+                                            : new RetryChoice.After(0));
                     case 4 ->
                             new PipelineInput.Fail(
-                                    job.worker, job.token, 5, "no", new Retry.Never());
+                                    job.worker, job.token, 5, "no", new RetryChoice.Never());
                     default -> completion(job);
                 };
         if (rig.accepts(report) && kind >= 4) {
@@ -326,7 +328,7 @@ final class RandomPlay {
     }
 
     private PipelineInput completion(Job job) {
-        Resolution.Done done = result(job.spec);
+        TaskResolution.Done done = result(job.spec);
         PipelinesView.Held task = job.worker.task(job.token);
         return task != null && !task.workflow()
                 ? new PipelineInput.Complete(
@@ -339,7 +341,7 @@ final class RandomPlay {
                         job.worker, job.token, 5, done.absent(), done.pieces(), done.bytes());
     }
 
-    private Resolution.Done result(StageSpec stage) {
+    private TaskResolution.Done result(StageSpec stage) {
         int absent = 0;
         List<PipelineEntry.Piece> pieces = new ArrayList<>();
         for (int i = 0; i < stage.outputs().size(); i++) {
@@ -354,7 +356,7 @@ final class RandomPlay {
                                         i, output.stream() == null ? null : Rig.TARGET, 3)));
             }
         }
-        return new Resolution.Done(
+        return new TaskResolution.Done(
                 absent, pieces, pieces.stream().map(_ -> Rig.bytes("out")).toList());
     }
 
@@ -395,7 +397,7 @@ final class RandomPlay {
                                 .filter(each -> instance.isAt(each.name(), true))
                                 .toList());
         int item = instance.work(instance.graph().spec().stageIndex(stage.name())).item();
-        Resolution result = oneIn(2) ? result(stage) : new Resolution.Rejected("no");
+        TaskResolution result = oneIn(2) ? result(stage) : new TaskResolution.Rejected("no");
         if (rig.accepts(
                 new PipelineInput.Resolve(
                         ID, instance.offset(), stage.name(), item, result, "me"))) {
@@ -459,7 +461,7 @@ final class RandomPlay {
         StageCounts.check(rig.view(), stored());
     }
 
-    private Pipeline stored() {
+    private PartitionPipeline stored() {
         return restore(Rig.snapshot(rig.machine)).view().pipeline(ID).pipeline;
     }
 

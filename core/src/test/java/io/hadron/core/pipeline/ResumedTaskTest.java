@@ -2,11 +2,11 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.Purpose;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class ResumedTaskTest {
     @Test
     void theNextLeaderTakesTheResultOfALastAttemptOnce() {
         rig.lose("ship", 2);
-        Task task = rig.task("ship");
+        AssignedTask task = rig.task("ship");
         rig.take(task);
         rig.failOver();
         rig.tick(Rig.TIMEOUT_MS - 1);
@@ -33,7 +33,7 @@ class ResumedTaskTest {
     @Test
     void attemptsThatTheBrokerEndsAreNotCounted() {
         for (int i = 0; i < 5; i++) {
-            Task task = rig.pushed("ship");
+            AssignedTask task = rig.pushed("ship");
             assertThat(task.attempt()).isOne();
             rig.take(task);
             rig.failOver();
@@ -44,20 +44,20 @@ class ResumedTaskTest {
 
     @Test
     void aWorkerThatReturnsLateStillCompletesItsTask() {
-        Task first = rig.pushed("ship");
+        AssignedTask first = rig.pushed("ship");
         rig.take(first);
         rig.failOver();
         rig.tick(PipelineLimits.RESUME_MS);
-        Task second = rig.pushed("ship");
+        AssignedTask second = rig.pushed("ship");
         rig.take(second);
         rig.done(rig.resumed(first));
-        assertThat(rig.fail(second, new Retry.Never())).isFalse();
+        assertThat(rig.fail(second, new RetryChoice.Never())).isFalse();
         rig.expect(0, "DONE: DONE SKIPPED");
     }
 
     @Test
     void aCancelAfterAFailOverWaitsForTheShipment() {
-        Task task = rig.pushed("ship");
+        AssignedTask task = rig.pushed("ship");
         rig.failOver();
         rig.give(Order.COMPENSATE, 0, "");
         rig.done(rig.resumed(task));
@@ -67,7 +67,7 @@ class ResumedTaskTest {
     @Test
     void aVerdictFromBeforeARetryDoesNotEndTheNewAttempt() {
         FlowRig shop = FlowRig.safeguarded(false, "charge out=paid");
-        Task first = shop.task("charge");
+        AssignedTask first = shop.task("charge");
         shop.reject(first);
         shop.tick(1);
         shop.give(Order.RETRY, 0, "");
@@ -78,7 +78,7 @@ class ResumedTaskTest {
 
     @Test
     void anExtensionOutlivesTheLeader() {
-        Task task = rig.task("ship");
+        AssignedTask task = rig.task("ship");
         rig.step(new PipelineInput.Extend(task.worker(), task.token(), 60_000));
         rig.failOver();
         rig.tick(59_999);
@@ -89,7 +89,7 @@ class ResumedTaskTest {
 
     @Test
     void anAttemptThatOverranItsTimeStaysOver() {
-        Task task = rig.task("ship");
+        AssignedTask task = rig.task("ship");
         rig.take(task);
         rig.step(new PipelineInput.WorkerLeft(task.worker()));
         rig.expect(0, "RUNNING: RUNNING PENDING");
@@ -101,7 +101,7 @@ class ResumedTaskTest {
     @Test
     void aTaskThatKillsItsWorkersRunsOutOfAttempts() {
         for (int i = 0; i < 3; i++) {
-            Task task = rig.pushed("ship");
+            AssignedTask task = rig.pushed("ship");
             rig.take(task);
             rig.step(new PipelineInput.WorkerLeft(task.worker(), true));
         }
@@ -114,7 +114,7 @@ class ResumedTaskTest {
     @Test
     void aLastAttemptEndsSoonAfterItsWorkerHasClosedTheChannel() {
         rig.lose("ship", 2);
-        Task task = rig.pushed("ship");
+        AssignedTask task = rig.pushed("ship");
         rig.take(task);
         rig.step(new PipelineInput.WorkerLeft(task.worker()));
         rig.tick(PipelineLimits.RESUME_MS);
@@ -123,7 +123,7 @@ class ResumedTaskTest {
 
     @Test
     void aPulledTaskThatReachedNoHandlerGoesBackUncounted() {
-        Task task = rig.task("ship");
+        AssignedTask task = rig.task("ship");
         rig.take(task);
         rig.step(new PipelineInput.GiveBack(task.worker(), task.token()));
         rig.expect(0, "RUNNING: READY PENDING");
@@ -132,7 +132,7 @@ class ResumedTaskTest {
 
     @Test
     void aRepeatedTakeInAPauseKeepsThePulledTask() {
-        Task task = rig.task("ship");
+        AssignedTask task = rig.task("ship");
         rig.take(task);
         rig.step(new PipelineInput.SetPaused(Rig.ID, true));
         rig.step(new PipelineInput.TakeDurably(task.worker(), task.token()));
@@ -141,7 +141,7 @@ class ResumedTaskTest {
 
     @Test
     void aReturnTakesNoTaskFromALiveWorker() {
-        Task task = rig.pushed("ship");
+        AssignedTask task = rig.pushed("ship");
         rig.take(task);
         assertThat(rig.resume(rig.join("ship", 0), task, Purpose.RETURN))
                 .isEqualTo(new PipelineOutcome.Stale());

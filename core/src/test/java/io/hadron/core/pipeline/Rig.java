@@ -14,18 +14,18 @@ import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineStep;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.state.Blob;
-import io.hadron.core.pipeline.state.OpenRecord;
+import io.hadron.core.pipeline.state.OpenLogRecord;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
 import java.nio.ByteBuffer;
@@ -51,7 +51,7 @@ class Rig {
 
     final List<ByteBuffer> log = new ArrayList<>();
     PipelineMachine machine = PipelineMachine.create();
-    OpenRecord record;
+    OpenLogRecord record;
     long now = 1_000;
     boolean unique;
     private long term = 1;
@@ -131,7 +131,7 @@ class Rig {
         return Objects.requireNonNull(view().instance(offset));
     }
 
-    List<Phase> phases() {
+    List<InstancePhase> phases() {
         return view().instances(0, false).map(InstanceView::phase).toList();
     }
 
@@ -156,26 +156,26 @@ class Rig {
         step(new PipelineInput.RangeRead(ID, head, head + count, List.of(), List.of(), count));
     }
 
-    Worker join(String stage, int window) {
+    ConnectedWorker join(String stage, int window) {
         PipelineStep step = step(new PipelineInput.WorkerJoined(ID, stage, "w", window));
         return ((PipelineOutcome.Joined) step.outcome()).worker();
     }
 
-    static List<Task> tasks(PipelineStep step) {
+    static List<AssignedTask> tasks(PipelineStep step) {
         return step.effects().isEmpty()
                 ? List.of()
                 : ((PipelineEffect.SendTasks) step.effects().getFirst()).tasks();
     }
 
     /** Returns the new tasks, whose inputs are in the log. */
-    List<Task> offer() {
-        List<Task> tasks = tasks(step(new PipelineInput.OfferTasks(100)));
+    List<AssignedTask> offer() {
+        List<AssignedTask> tasks = tasks(step(new PipelineInput.OfferTasks(100)));
         seal();
         return tasks;
     }
 
     /** The bytes of an output name its instance, stage and name. */
-    boolean complete(Task task) {
+    boolean complete(AssignedTask task) {
         List<ByteBuffer> outputs =
                 task.spec().outputs().stream()
                         .map(output ->
@@ -191,11 +191,11 @@ class Rig {
                 new PipelineInput.Complete(task.worker(), task.token(), 5, targets, outputs));
     }
 
-    boolean take(Task task) {
+    boolean take(AssignedTask task) {
         return accepts(new PipelineInput.Take(task.worker(), task.token()));
     }
 
-    boolean fail(Task task, Retry retry) {
+    boolean fail(AssignedTask task, RetryChoice retry) {
         return accepts(new PipelineInput.Fail(task.worker(), task.token(), 5, "no", retry));
     }
 
@@ -222,7 +222,7 @@ class Rig {
         }
     }
 
-    String read(Blob blob) {
+    String read(PayloadRef blob) {
         return text(blob.in(log.get((int) blob.logOffset())));
     }
 

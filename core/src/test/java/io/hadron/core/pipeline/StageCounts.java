@@ -3,7 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.state.PackedInstance;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.StageRun.State;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -13,7 +13,7 @@ import java.util.List;
 final class StageCounts {
     private StageCounts() {}
 
-    static void check(PipelineView view, Pipeline stored) {
+    static void check(PipelineView view, PartitionPipeline stored) {
         List<StageRun> all = tasks(stored);
         for (PipelineView.Stage stage : view.stages()) {
             List<StageRun> tasks =
@@ -32,7 +32,7 @@ final class StageCounts {
         }
     }
 
-    static List<StageRun> tasks(Pipeline pipeline) {
+    static List<StageRun> tasks(PartitionPipeline pipeline) {
         return pipeline.instances.resident().values().stream()
                 .flatMap(instance -> PackedInstance.readable(instance).tasks().stream())
                 .toList();

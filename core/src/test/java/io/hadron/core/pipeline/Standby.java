@@ -3,15 +3,15 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.copy.CopyPage;
-import io.hadron.core.pipeline.copy.PageQueue;
+import io.hadron.core.pipeline.copy.CopyPageQueue;
 import io.hadron.core.pipeline.copy.StateExport;
 import io.hadron.core.pipeline.copy.StateImport;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.CopyItem;
-import io.hadron.core.pipeline.state.CopyRow;
-import io.hadron.core.pipeline.state.Instance;
-import io.hadron.core.pipeline.state.Pipeline;
-import io.hadron.core.pipeline.state.SnapshotReader;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PipelineInstance;
+import io.hadron.core.pipeline.state.PipelineSnapshotReader;
+import io.hadron.core.pipeline.state.PortableRow;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
@@ -65,7 +65,7 @@ final class Standby {
     /** Returns whether there are more pages. */
     boolean page() {
         source.seal();
-        PageQueue.Draft draft = export.read(pageBytes);
+        CopyPageQueue.Draft draft = export.read(pageBytes);
         assertThat(draft.blobs())
                 .as("the log keeps the payloads")
                 .allMatch(blob -> blob.logOffset() >= exporting.neededFrom());
@@ -122,8 +122,8 @@ final class Standby {
     static String sight(Rig of) {
         of.seal();
         PipelineView view = of.view();
-        Pipeline stored =
-                SnapshotReader.decode(
+        PartitionPipeline stored =
+                PipelineSnapshotReader.decode(
                                 ByteBuffer.wrap(
                                         of instanceof RowRig rows
                                                 ? rows.flat()
@@ -145,7 +145,7 @@ final class Standby {
                                 CopyItem.encode(stored.strays()::write).hashCode()));
         view.instances(0, false)
                 .forEach(each -> {
-                    Instance instance = stored.instances.get(each.offset());
+                    PipelineInstance instance = stored.instances.get(each.offset());
                     all.addAll(
                             List.of(
                                     "\n",
@@ -159,7 +159,7 @@ final class Standby {
                                     each.stages(),
                                     each.notes(),
                                     instance.blobs().stream().map(of::read).toList(),
-                                    CopyRow.of(instance).bytes().hashCode()));
+                                    PortableRow.of(instance).bytes().hashCode()));
                 });
         return all.toString();
     }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.core.pipeline.copy.CopyPage;
 import io.hadron.core.pipeline.copy.StateImport;
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Task;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -102,7 +102,7 @@ class StateCopyTest {
         assertThat(rig.view().unplaced()).isEqualTo(1);
         assertThat(rig.due("charge")).isEmpty();
         rig.send(1, "approved", 0);
-        Task ship = rig.task("ship");
+        AssignedTask ship = rig.task("ship");
         assertThat(ship.key().text(0, 1, -1)).isEqualTo("n/p@" + new UUID(1, 1) + "/ship");
         assertThat(rig.done(ship)).containsExactly("paid0");
     }
@@ -138,7 +138,9 @@ class StateCopyTest {
 
     @Test
     void storedEntriesKeepTheirNumbers() {
-        assertThat(PipelineRecords.entries(bytes("7000000000" + "370701610501" + "48070902030100")))
+        assertThat(
+                        PipelineLogCodec.entries(
+                                bytes("7000000000" + "370701610501" + "48070902030100")))
                 .containsExactly(
                         new PipelineEntry.KeysChosen(Rig.ID, "a", 5, true),
                         new CopyEntry.TakenOver(
@@ -257,12 +259,12 @@ class StateCopyTest {
     @Test
     void aTaskAtTheSourcesWorkerIsOfferedAtOnceWithItsKeyAndAttempt() {
         source.trigger(1);
-        Task taken = source.task("charge");
+        AssignedTask taken = source.task("charge");
         source.take(taken);
         standby.round();
         standby.promote();
 
-        Task again = standby.rig.task("charge");
+        AssignedTask again = standby.rig.task("charge");
         assertThat(again.key()).isEqualTo(taken.key());
         assertThat(again.attempt()).isEqualTo(1);
     }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.Ordering;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Retry;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -100,7 +100,7 @@ class TaskKeysTest {
         start(rig, 55, WORK);
         rig.join("a", 1);
         for (int letter = 0; letter < 2; letter++) {
-            rig.fail(rig.offer().getFirst(), new Retry.Never());
+            rig.fail(rig.offer().getFirst(), new RetryChoice.Never());
             rig.order(PipelineEntry.Order.REDRIVE, 0, "");
         }
         rig.offer().forEach(rig::complete);
@@ -149,8 +149,8 @@ class TaskKeysTest {
                         new PipelineEntry.KeysChosen(Rig.ID, "a", 1, true));
         byte[] record =
                 HexFormat.of().parseHex("70000000000407090001000100000000040037010203370701610101");
-        assertThat(PipelineRecords.encode(List.of(), entries)).isEqualTo(record);
-        assertThat(PipelineRecords.entries(ByteBuffer.wrap(record))).isEqualTo(entries);
+        assertThat(PipelineLogCodec.encode(List.of(), entries)).isEqualTo(record);
+        assertThat(PipelineLogCodec.entries(ByteBuffer.wrap(record))).isEqualTo(entries);
         assertThat(outputIds(55, 1, null))
                 .map(UUID::toString)
                 .containsExactly(

@@ -2,14 +2,14 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
-import io.hadron.core.pipeline.decide.Resolution;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.RetryChoice;
+import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.state.FlowInputs;
+import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class UnknownOutcomeTest {
     private static final String CHARGE = "charge out=paid";
     private static final String REFUND = "refund on=ship needs=charge.paid";
-    private static final Resolution PAID =
-            new Resolution.Done(
+    private static final TaskResolution PAID =
+            new TaskResolution.Done(
                     0, List.of(new PipelineEntry.Piece(0, null, 5)), List.of(Rig.bytes("found")));
 
     private FlowRig rig = FlowRig.safeguarded(false, CHARGE, "ship after=charge", REFUND);
@@ -42,7 +42,7 @@ class UnknownOutcomeTest {
         assertThat(rig.view().uncertain("charge")).isOne();
         rig.resolve("charge", -1, PAID);
         assertThat(rig.resolve("charge", -1, PAID)).isEqualTo(new PipelineOutcome.Applied(false));
-        assertThat(rig.resolve("charge", -1, new Resolution.Rejected("no")))
+        assertThat(rig.resolve("charge", -1, new TaskResolution.Rejected("no")))
                 .isInstanceOf(PipelineOutcome.Unfit.class);
         assertThat(rig.run("refund")).containsExactly("found");
         assertThat(rig.view().uncertain("charge")).isZero();
@@ -92,7 +92,7 @@ class UnknownOutcomeTest {
 
     @Test
     void aChargeThatNoWorkerBeganIsStopped() {
-        Task task = rig.pushed("charge");
+        AssignedTask task = rig.pushed("charge");
         rig.give(Order.COMPENSATE, 0, "");
         assertThat(rig.accepts(new PipelineInput.TakeDurably(task.worker(), task.token())))
                 .isFalse();
@@ -104,7 +104,7 @@ class UnknownOutcomeTest {
         rig.run("charge", 1);
         rig.lose("ship", 3);
         assertThat(rig.task("refund").detail().cause().doubt())
-                .isEqualTo(new FlowInputs.Doubt("ship", -1, 1));
+                .isEqualTo(new WorkflowTaskInputs.Doubt("ship", -1, 1));
         rig.trigger(2);
         rig.run("charge", 1);
         rig.lose("ship", 2);
@@ -118,7 +118,7 @@ class UnknownOutcomeTest {
         rig.lose("ship", 3);
         rig.reject(rig.task("mail"));
         rig.expect(0, "PARKED: PARKED FAILED PENDING");
-        rig.resolve("ship", -1, new Resolution.Rejected("not in the books"));
+        rig.resolve("ship", -1, new TaskResolution.Rejected("not in the books"));
         rig.expect(0, "RUNNING: FAILED FAILED READY");
     }
 
@@ -126,7 +126,7 @@ class UnknownOutcomeTest {
     void aLateResultEndsAParkedShipment() {
         rig = FlowRig.safeguarded(false, "ship parks", "refund on=ship");
         rig.lose("ship", 2);
-        Task last = rig.task("ship");
+        AssignedTask last = rig.task("ship");
         rig.take(last);
         rig.tick(Rig.TIMEOUT_MS);
         rig.expect(0, "PARKED: PARKED PENDING");
@@ -161,7 +161,7 @@ class UnknownOutcomeTest {
     @Test
     void aCancelWaitsForAStageThatParksEvenWithoutACompensation() {
         rig = FlowRig.safeguarded(false, "charge parks", "ship after=charge");
-        Task task = rig.pushed("charge");
+        AssignedTask task = rig.pushed("charge");
         rig.give(Order.COMPENSATE, 0, "");
         rig.done(task);
         rig.expect(0, "CANCELLED: DONE STOPPED");
@@ -187,7 +187,7 @@ class UnknownOutcomeTest {
 
     @Test
     void aCancelAsksForTheOutcomeWithoutTheBackOff() {
-        rig.fail(rig.task("charge"), new Retry.After(3_600_000));
+        rig.fail(rig.task("charge"), new RetryChoice.After(3_600_000));
         rig.give(Order.COMPENSATE, 0, "");
         assertThat(rig.task("charge").attempt()).isEqualTo(2);
     }

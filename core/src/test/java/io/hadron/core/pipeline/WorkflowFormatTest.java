@@ -2,11 +2,11 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Task;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -78,7 +78,7 @@ class WorkflowFormatTest {
         rig.send(9, "approved", 0);
         rig.run("fraud", 1);
         rig.run("charge", 1, 2);
-        List<Task> items = rig.due("pick");
+        List<AssignedTask> items = rig.due("pick");
         rig.done(items.get(1), 1);
         rig.reject(items.get(0));
         rig.run("refund");
@@ -120,7 +120,7 @@ class WorkflowFormatTest {
     void theLogHasEveryEntryOfWorkflows() {
         assertThat(
                         orders().log.stream()
-                                .flatMap(record -> PipelineRecords.entries(record).stream())
+                                .flatMap(record -> PipelineLogCodec.entries(record).stream())
                                 .<Class<?>>map(Object::getClass))
                 .contains(PipelineEntry.OfWorkflow.class.getPermittedSubclasses());
     }

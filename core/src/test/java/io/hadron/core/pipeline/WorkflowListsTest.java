@@ -3,12 +3,12 @@ package io.hadron.core.pipeline;
 import static io.hadron.core.pipeline.FlowRig.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Retry;
-import io.hadron.core.pipeline.decide.Task;
+import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.view.ListRoom;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PipelinesView;
 import java.util.Collections;
 import java.util.List;
@@ -31,9 +31,9 @@ class WorkflowListsTest {
         rig.trigger(1);
         rig.run("fraud", -1);
         rig.run("charge", 1, 3);
-        List<Task> items = rig.due("pick");
+        List<AssignedTask> items = rig.due("pick");
         assertThat(rig.done(items.get(2), 1)).containsExactly("items2");
-        rig.fail(items.get(0), new Retry.After(0));
+        rig.fail(items.get(0), new RetryChoice.After(0));
         rig.done(items.get(1), 1);
         assertThat(rig.due("ship")).isEmpty();
         assertThat(rig.run("pick", 1)).containsExactly("items0");
@@ -55,7 +55,7 @@ class WorkflowListsTest {
         FlowRig rig = new FlowRig("a out=x*", "b each=a.x out=y!");
         rig.trigger(1);
         rig.run("a", 2);
-        List<Task> items = rig.due("b");
+        List<AssignedTask> items = rig.due("b");
         rig.reject(items.get(1));
         rig.done(items.get(0), 1);
         rig.placeAll();
@@ -71,9 +71,9 @@ class WorkflowListsTest {
         FlowRig rig = new FlowRig("a out=x*", "b each=a.x out=y*", "c needs=b.y");
         rig.trigger(1);
         rig.run("a", 2);
-        List<Task> items = rig.due("b");
+        List<AssignedTask> items = rig.due("b");
         rig.done(items.get(0), 999);
-        Task last = items.get(1);
+        AssignedTask last = items.get(1);
         var small = new PipelineEntry.Piece(0, null, 1);
         PipelinesView all = rig.machine.view();
         assertThat(all.excess(last.worker().task(last.token()), List.of(small))).isNull();
@@ -86,7 +86,7 @@ class WorkflowListsTest {
         FlowRig rig = new FlowRig("a out=x*", "b each=a.x out=y*", "c needs=b.y");
         rig.trigger(1);
         rig.run("a", 1);
-        Task task = rig.due("b").getFirst();
+        AssignedTask task = rig.due("b").getFirst();
         PipelinesView all = rig.machine.view();
         var small = new PipelineEntry.Piece(0, null, 1 << 20);
         var large = new PipelineEntry.Piece(0, null, 100 << 20);
@@ -101,8 +101,8 @@ class WorkflowListsTest {
         rig.trigger(1);
         rig.trigger(2);
         rig.join("a", 10);
-        ListRoom full = new ListRoom(0, 1, true);
-        List<Task> first = Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, full)));
+        ListHeapBudget full = new ListHeapBudget(0, 1, true);
+        List<AssignedTask> first = Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, full)));
         assertThat(first).hasSize(1);
         rig.done(first.getFirst(), 1);
         assertThat(rig.view().lacks(full)).isTrue();
@@ -116,7 +116,7 @@ class WorkflowListsTest {
         FlowRig rig = new FlowRig("a out=x*", "b needs=a.x out=y*");
         rig.trigger(1);
         rig.run("a", 1);
-        assertThat(rig.view().lacks(new ListRoom(0, 1, true))).isFalse();
-        assertThat(rig.view().lacks(new ListRoom(0, 1, false))).isTrue();
+        assertThat(rig.view().lacks(new ListHeapBudget(0, 1, true))).isFalse();
+        assertThat(rig.view().lacks(new ListHeapBudget(0, 1, false))).isTrue();
     }
 }

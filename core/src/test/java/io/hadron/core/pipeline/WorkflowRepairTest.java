@@ -3,10 +3,10 @@ package io.hadron.core.pipeline;
 import static io.hadron.core.pipeline.FlowRig.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.Task;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.state.FlowInputs;
+import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,12 +18,12 @@ class WorkflowRepairTest {
         rig.trigger(1);
         rig.run("fraud", -1);
         rig.run("charge", 1, 2);
-        List<Task> items = rig.due("pick");
+        List<AssignedTask> items = rig.due("pick");
         rig.reject(items.get(0));
         assertThat(rig.due("refund")).isEmpty();
         rig.done(items.get(1), 1);
-        Task refund = rig.task("refund");
-        assertThat(refund.detail().cause()).isEqualTo(new FlowInputs.Cause("pick", "no"));
+        AssignedTask refund = rig.task("refund");
+        assertThat(refund.detail().cause()).isEqualTo(new WorkflowTaskInputs.Cause("pick", "no"));
         assertThat(rig.done(refund)).containsExactly("paid0");
         rig.expect(0, "COMPENSATED: DONE SKIPPED DONE FAILED STOPPED DONE");
         assertThat(rig.give(Order.RERUN, 0, "ship"))
@@ -61,7 +61,7 @@ class WorkflowRepairTest {
         FlowRig rig = new FlowRig(ORDER);
         rig.trigger(1);
         rig.run("fraud", -1);
-        Task charge = rig.task("charge");
+        AssignedTask charge = rig.task("charge");
         rig.give(Order.COMPENSATE, 0, "");
         rig.done(charge, 1, 2);
         assertThat(rig.run("refund")).containsExactly("paid0");
@@ -97,7 +97,7 @@ class WorkflowRepairTest {
     void aShipmentThatWasUnderWayIsNotRefunded() {
         FlowRig rig = new FlowRig("ship", "refund on=ship");
         rig.trigger(1);
-        Task ship = rig.task("ship");
+        AssignedTask ship = rig.task("ship");
         rig.give(Order.COMPENSATE, 0, "");
         assertThat(rig.due("refund")).isEmpty();
         rig.done(ship);
@@ -108,7 +108,7 @@ class WorkflowRepairTest {
     void aPrefetchedTaskDoesNotBeginAfterACancellation() {
         FlowRig rig = new FlowRig("ship", "refund on=ship");
         rig.trigger(1);
-        Task ship = rig.task("ship");
+        AssignedTask ship = rig.task("ship");
         rig.give(Order.COMPENSATE, 0, "");
         assertThat(rig.accepts(new PipelineInput.TakeDurably(ship.worker(), ship.token())))
                 .isFalse();
@@ -120,7 +120,7 @@ class WorkflowRepairTest {
         FlowRig rig = new FlowRig("a out=x!", "b needs=a.x", "c");
         rig.trigger(1);
         rig.complete(rig.task("a"));
-        Task parallel = rig.task("c");
+        AssignedTask parallel = rig.task("c");
         rig.reject(rig.task("b"));
         rig.define(10, false, "c", "b needs=a.x out=y?", "a out=x!");
         assertThat(rig.give(Order.RETRY_LATEST, 0, "")).isEmpty();

@@ -15,7 +15,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.history.History;
@@ -313,8 +313,8 @@ final class PipelineRun {
                         .map(InstanceView::phase)
                         .allMatch(phase ->
                                 phase.isEnded()
-                                        || phase == Phase.PARKED
-                                        || phase == Phase.BEHIND_KEY);
+                                        || phase == InstancePhase.PARKED
+                                        || phase == InstancePhase.BEHIND_KEY);
     }
 
     boolean isQuiet() {

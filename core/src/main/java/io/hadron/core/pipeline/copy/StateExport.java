@@ -2,12 +2,12 @@ package io.hadron.core.pipeline.copy;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.pipeline.model.CopyItem;
-import io.hadron.core.pipeline.state.CopyHead;
-import io.hadron.core.pipeline.state.CopyRow;
-import io.hadron.core.pipeline.state.Instance;
+import io.hadron.core.pipeline.state.CopyHeaderCodec;
 import io.hadron.core.pipeline.state.InstanceRows;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.PortableRow;
 import io.hadron.core.pipeline.state.TriggerIds;
 import io.hadron.core.pipeline.state.UnsentInstances;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -33,11 +33,11 @@ public final class StateExport {
     private static final int FROZEN_BYTES = 300;
 
     private final PipelineState state;
-    private final Pipeline pipeline;
+    private final PartitionPipeline pipeline;
     private final PipelineView view;
     private final List<StateExport> open;
     private final UnsentInstances unsent;
-    private final PageQueue pages = new PageQueue();
+    private final CopyPageQueue pages = new CopyPageQueue();
     private final Set<Long> sentGraphs = new TreeSet<>();
     private final TriggerIds.Sent sentIds = new TriggerIds.Sent();
 
@@ -65,7 +65,7 @@ public final class StateExport {
     }
 
     /** Takes the next page. The log keeps its payloads until {@link #pageRead}. */
-    public PageQueue.Draft read(int bodyBytes) {
+    public CopyPageQueue.Draft read(int bodyBytes) {
         keepLog();
         return pages.next(bodyBytes, this::queueInstance);
     }
@@ -98,7 +98,7 @@ public final class StateExport {
             return false;
         }
         changed = true;
-        Instance instance = pipeline.instances.get(next.getKey());
+        PipelineInstance instance = pipeline.instances.get(next.getKey());
         if (instance == null) {
             pages.add(CopyItem.Kind.GONE, next.getKey(), CopyItem.NO_BYTES);
             return true;
@@ -106,7 +106,7 @@ public final class StateExport {
         if (sentGraphs.add(instance.graph().copyKey())) {
             pages.add(CopyItem.Kind.GRAPH, 0, CopyItem.encode(instance.graph()::write));
         }
-        CopyRow row = CopyRow.of(instance);
+        PortableRow row = PortableRow.of(instance);
         boolean known = next.getValue();
         pages.add(
                 known ? CopyItem.Kind.UPDATE : CopyItem.Kind.INSTANCE,
@@ -139,9 +139,9 @@ public final class StateExport {
         while (unsent.count() > 0) {
             boolean _ = queueInstance();
         }
-        List<CopyRow> outputs = CopyRow.unplaced(pipeline, state.outputs);
+        List<PortableRow> outputs = PortableRow.unplaced(pipeline, state.outputs);
         List<ByteBuffer> head = new ArrayList<>();
-        head.add(CopyItem.encode(out -> CopyHead.write(out, pipeline, view.keyIds())));
+        head.add(CopyItem.encode(out -> CopyHeaderCodec.write(out, pipeline, view.keyIds())));
         outputs.forEach(output -> head.add(output.bytes()));
         changed |= !head.equals(sentHead) || pipeline.triggerIds.differFrom(sentIds);
         sentHead = head;
@@ -156,8 +156,8 @@ public final class StateExport {
         return differs;
     }
 
-    private void queueEnd(List<CopyRow> outputs) {
-        for (CopyRow output : outputs) {
+    private void queueEnd(List<PortableRow> outputs) {
+        for (PortableRow output : outputs) {
             pages.add(CopyItem.Kind.OUTPUT, 0, output.bytes());
             output.blobs().forEach(pages::add);
         }

@@ -6,15 +6,15 @@ import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.CopyItem;
-import io.hadron.core.pipeline.state.Blob;
-import io.hadron.core.pipeline.state.CopyHead;
-import io.hadron.core.pipeline.state.CopyRow;
-import io.hadron.core.pipeline.state.Following;
-import io.hadron.core.pipeline.state.Graph;
-import io.hadron.core.pipeline.state.IdSegment;
-import io.hadron.core.pipeline.state.Instance;
-import io.hadron.core.pipeline.state.OpenRecord;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.CopyHeaderCodec;
+import io.hadron.core.pipeline.state.OpenLogRecord;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PayloadRef;
+import io.hadron.core.pipeline.state.PipelineInstance;
+import io.hadron.core.pipeline.state.PipelineMirrorState;
+import io.hadron.core.pipeline.state.PortableRow;
+import io.hadron.core.pipeline.state.RevisionGraph;
+import io.hadron.core.pipeline.state.TriggerIdSegment;
 import io.hadron.core.pipeline.state.TriggerIds;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -37,13 +37,13 @@ public final class StateImport {
     /** The items and removals of one call. Each may read a row. */
     private static final int STEP_ITEMS = 8_192;
 
-    private final Pipeline pipeline;
-    private final OpenRecord record;
-    private final Map<Long, Graph> graphs = new TreeMap<>();
+    private final PartitionPipeline pipeline;
+    private final OpenLogRecord record;
+    private final Map<Long, RevisionGraph> graphs = new TreeMap<>();
     private final ByteBuffer frame = ByteBuffer.allocate(CopyItem.FRAME_BYTES);
 
     /** The payloads that the last instance or output has announced. */
-    private final Deque<Blob> expected = new ArrayDeque<>();
+    private final Deque<PayloadRef> expected = new ArrayDeque<>();
 
     private @Nullable ByteBuffer item;
     private boolean begun;
@@ -62,7 +62,7 @@ public final class StateImport {
     /** The first round has all instances. From this offset on it has not confirmed any. */
     private long unconfirmedFrom;
 
-    public StateImport(Pipeline pipeline, OpenRecord record) {
+    public StateImport(PartitionPipeline pipeline, OpenLogRecord record) {
         this.pipeline = pipeline;
         this.record = record;
     }
@@ -94,11 +94,11 @@ public final class StateImport {
 
     /** Takes a further piece of the last page. Returns as {@link #take} does. */
     public @Nullable String goOn() {
-        Unfinished rest = Objects.requireNonNull(unfinished);
+        Unfinished remainder = Objects.requireNonNull(unfinished);
         for (stepLeft = STEP_ITEMS; stepLeft > 0; stepLeft--) {
             CopyItem next;
             try {
-                next = checked != null ? checked : readChecked(rest);
+                next = checked != null ? checked : readChecked(remainder);
             } catch (InvariantViolation | IllegalArgumentException | IndexOutOfBoundsException e) {
                 unfinished = null;
                 return String.valueOf(e.getMessage());
@@ -115,16 +115,16 @@ public final class StateImport {
         return null;
     }
 
-    private @Nullable CopyItem readChecked(Unfinished rest) {
-        CopyItem next = rest.body.hasRemaining() ? read(rest.body, rest.page) : null;
+    private @Nullable CopyItem readChecked(Unfinished remainder) {
+        CopyItem next = remainder.body.hasRemaining() ? read(remainder.body, remainder.page) : null;
         if (next != null) {
             require(
                     (next.kind() == CopyItem.Kind.END)
-                            == (rest.page.endsRound() && !rest.body.hasRemaining()),
+                            == (remainder.page.endsRound() && !remainder.body.hasRemaining()),
                     "a round does not end with its page");
-            for (QualifiedName stream : check(next, rest.page)) {
+            for (QualifiedName stream : check(next, remainder.page)) {
                 require(
-                        rest.writable.test(stream),
+                        remainder.writable.test(stream),
                         "it writes to " + stream + ", which the sender may not do");
             }
         }
@@ -139,7 +139,7 @@ public final class StateImport {
         CopyItem.Kind kind = CopyItem.KINDS.get(frame.get(0));
         if (item == null) {
             int length = frame.getInt(1 + Long.BYTES);
-            Blob payload = expected.peek();
+            PayloadRef payload = expected.peek();
             require(
                     payload == null
                             ? kind != CopyItem.Kind.PAYLOAD && length <= MOST_ITEM_BYTES
@@ -176,29 +176,31 @@ public final class StateImport {
         ByteReader in = new ByteReader(next.bytes());
         switch (next.kind()) {
             case GRAPH -> {
-                Graph graph = Graph.readCopy(in);
+                RevisionGraph graph = RevisionGraph.readCopy(in);
                 require(graphs.size() < MOST_GRAPHS, "there are too many revisions");
                 graphs.put(graph.key, graph);
                 return graph.streams();
             }
             case INSTANCE, UPDATE -> {
-                CopyRow row = new CopyRow(next.bytes());
-                Instance _ = row.instance(next.key(), graphs);
+                PortableRow row = new PortableRow(next.bytes());
+                PipelineInstance _ = row.instance(next.key(), graphs);
                 expected.addAll(row.blobs());
                 if (next.kind() == CopyItem.Kind.UPDATE) {
-                    Blob root = following().root(next.key());
+                    PayloadRef root = following().root(next.key());
                     require(
                             root != null && root.size() == expected.remove().size(),
                             "a changed instance is unknown");
                 }
             }
             case OUTPUT -> {
-                CopyRow.Addressed output = new CopyRow(next.bytes()).output(pipeline);
+                PortableRow.Addressed output = new PortableRow(next.bytes()).output(pipeline);
                 expected.add(output.output().blob());
                 return List.of(output.stream());
             }
             case IDS ->
-                    require(IdSegment.read(in).isWellFormed(), "ids are too many or out of order");
+                    require(
+                            TriggerIdSegment.read(in).isWellFormed(),
+                            "ids are too many or out of order");
             case END -> checkHead(in, page);
             case GONE, BEGIN -> require(in.atEnd(), "an item has the wrong size");
             case PAYLOAD -> expected.remove();
@@ -208,7 +210,7 @@ public final class StateImport {
 
     private void checkHead(ByteReader in, CopyPage page) {
         if (!in.atEnd()) {
-            long head = CopyHead.inputHead(in, pipeline);
+            long head = CopyHeaderCodec.inputHead(in, pipeline);
             TriggerIds.Kept _ = TriggerIds.Kept.read(in);
             require(in.atEnd() && head <= page.inputEnd(), "the head does not fit its round");
         }
@@ -230,11 +232,11 @@ public final class StateImport {
                 }
             }
             case INSTANCE, UPDATE -> {
-                Instance own = pipeline.instances.get(next.key());
+                PipelineInstance own = pipeline.instances.get(next.key());
                 skipping =
                         own != null
                                 && !following().isStaged(next.key())
-                                && CopyRow.of(own).bytes().equals(next.bytes());
+                                && PortableRow.of(own).bytes().equals(next.bytes());
                 if (!skipping) {
                     stage(next);
                 }
@@ -278,7 +280,7 @@ public final class StateImport {
         record.decide(new CopyEntry.Staged(pipeline.id, next));
     }
 
-    private Following following() {
+    private PipelineMirrorState following() {
         return Objects.requireNonNull(pipeline.following());
     }
 

@@ -1,9 +1,9 @@
 package io.hadron.core.pipeline.decide;
 
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.model.OfferPosition;
-import io.hadron.core.pipeline.model.SeenInput;
-import io.hadron.core.pipeline.model.Stray;
+import io.hadron.core.pipeline.model.EventOfferPosition;
+import io.hadron.core.pipeline.model.SeenInputPrefix;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import java.util.List;
 
 /** The inputs by which events find their instances, once the rules of feature level 13 apply. */
@@ -22,8 +22,8 @@ public sealed interface EventInput extends PipelineInput.OfEvents {
 
     /**
      * A partition offers an event to the instances below an offset. Its bytes may be empty unless
-     * {@code StraysView.needsBytes}. The outcome is {@link PipelineOutcome.Stale} if no instance
-     * has it.
+     * {@code StrayEventsView.needsBytes}. The outcome is {@link PipelineOutcome.Stale} if no
+     * instance has it.
      */
     record Forward(PipelineInput.EventRead read, int source, long below) implements EventInput {}
 
@@ -34,15 +34,15 @@ public sealed interface EventInput extends PipelineInput.OfEvents {
     record CloseOffers(ObjectId pipeline, long below) implements EventInput {}
 
     /** See {@code EventEntry.OffersPassed}. It must share a record with the events taken. */
-    record PassOffers(ObjectId pipeline, int source, OfferPosition position)
+    record PassOffers(ObjectId pipeline, int source, EventOfferPosition position)
             implements EventInput {}
 
     /** See {@code EventEntry.StrayNoted}. */
-    record NoteStray(ObjectId pipeline, Stray stray) implements EventInput {}
+    record NoteStray(ObjectId pipeline, StrayEventReport stray) implements EventInput {}
 
     /** See {@code EventEntry.OffersSeen}. */
-    record SeeOffers(ObjectId pipeline, int source, SeenInput sight) implements EventInput {}
+    record SeeOffers(ObjectId pipeline, int source, SeenInputPrefix sight) implements EventInput {}
 
     /** See {@code EventEntry.Handed}. */
-    record Hand(ObjectId pipeline, int taker, OfferPosition position) implements EventInput {}
+    record Hand(ObjectId pipeline, int taker, EventOfferPosition position) implements EventInput {}
 }

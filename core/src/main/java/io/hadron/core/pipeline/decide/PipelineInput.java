@@ -7,7 +7,7 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineProgress;
-import io.hadron.core.pipeline.view.ListRoom;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -116,9 +116,9 @@ public sealed interface PipelineInput {
     record EndBackOffs(ObjectId pipeline, long untilMs) implements PipelineInput {}
 
     /** Gives tasks to the workers that have room, about {@code most} at most. */
-    record OfferTasks(int most, ListRoom lists) implements PipelineInput {
+    record OfferTasks(int most, ListHeapBudget lists) implements PipelineInput {
         public OfferTasks(int most) {
-            this(most, ListRoom.ANY);
+            this(most, ListHeapBudget.ANY);
         }
     }
 
@@ -137,13 +137,13 @@ public sealed interface PipelineInput {
     }
 
     /** The worker wants no further tasks. It may still report on the tasks that it holds. */
-    record WorkerDraining(Worker worker) implements PipelineInput {}
+    record WorkerDraining(ConnectedWorker worker) implements PipelineInput {}
 
     /**
      * The worker wants this many further tasks, however many it holds. This replaces its window and
      * its last demand. The demand also ends after {@code PipelineLimits.DEMAND_BYTES}.
      */
-    record WorkerDemands(Worker worker, int tasks) implements PipelineInput {}
+    record WorkerDemands(ConnectedWorker worker, int tasks) implements PipelineInput {}
 
     /**
      * Removes a worker. Its tasks go to other workers at once. After {@link Safeguard}, last
@@ -151,8 +151,8 @@ public sealed interface PipelineInput {
      *
      * @param lost the connection broke
      */
-    record WorkerLeft(Worker worker, boolean lost) implements PipelineInput {
-        public WorkerLeft(Worker worker) {
+    record WorkerLeft(ConnectedWorker worker, boolean lost) implements PipelineInput {
+        public WorkerLeft(ConnectedWorker worker) {
             this(worker, false);
         }
     }
@@ -161,7 +161,13 @@ public sealed interface PipelineInput {
      * A worker names an attempt that it began on another channel. It is resumed, applied or stale.
      */
     record Resume(
-            Worker worker, long offset, int run, int item, long round, int attempt, Purpose purpose)
+            ConnectedWorker worker,
+            long offset,
+            int run,
+            int item,
+            long round,
+            int attempt,
+            Purpose purpose)
             implements PipelineInput {}
 
     /** The report that follows a {@link Resume}. */
@@ -173,36 +179,41 @@ public sealed interface PipelineInput {
 
     /** An operator ends a parked task. Only after {@link Safeguard}. */
     record Resolve(
-            ObjectId pipeline, long offset, String stage, int item, Resolution result, String who)
+            ObjectId pipeline,
+            long offset,
+            String stage,
+            int item,
+            TaskResolution result,
+            String who)
             implements PipelineInput {}
 
     /**
      * Returns a task that the worker has not run. A taken task ends by its time limit instead,
      * unless it was pulled or resumed for this.
      */
-    record GiveBack(Worker worker, long token) implements PipelineInput {}
+    record GiveBack(ConnectedWorker worker, long token) implements PipelineInput {}
 
     /**
      * A worker's report on a task. The first one counts the attempt. The outcome is {@link
      * PipelineOutcome.Stale} if the task is no longer with the worker.
      */
     sealed interface Report extends PipelineInput {
-        Worker worker();
+        ConnectedWorker worker();
 
         long token();
     }
 
     /** The worker has begun the task. */
-    record Take(Worker worker, long token) implements Report {}
+    record Take(ConnectedWorker worker, long token) implements Report {}
 
     /**
      * The worker begins when the take is committed. In a pause the task goes back without an
      * attempt.
      */
-    record TakeDurably(Worker worker, long token) implements Report {}
+    record TakeDurably(ConnectedWorker worker, long token) implements Report {}
 
     /** Gives the attempt at least this much time from now on. */
-    record Extend(Worker worker, long token, long moreMs) implements Report {}
+    record Extend(ConnectedWorker worker, long token, long moreMs) implements Report {}
 
     /**
      * Completes the stage. The outputs of a stale task appear nowhere.
@@ -211,7 +222,7 @@ public sealed interface PipelineInput {
      * @param outputs the bytes of these outputs
      */
     record Complete(
-            Worker worker,
+            ConnectedWorker worker,
             long token,
             long tookMs,
             List<TargetPartition> targets,
@@ -219,7 +230,7 @@ public sealed interface PipelineInput {
             implements Report {}
 
     /** Ends the attempt as failed. */
-    record Fail(Worker worker, long token, long tookMs, String reason, Retry retry)
+    record Fail(ConnectedWorker worker, long token, long tookMs, String reason, RetryChoice retry)
             implements Report {}
 
     /** The oldest batch of a lane is committed in its partition. Its offset may be unknown. */
@@ -240,7 +251,7 @@ public sealed interface PipelineInput {
      * PipelineEntry.Produced}.
      */
     record Produce(
-            Worker worker,
+            ConnectedWorker worker,
             long token,
             long tookMs,
             int absent,

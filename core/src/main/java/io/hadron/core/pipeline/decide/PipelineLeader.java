@@ -6,15 +6,15 @@ import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.pipeline.copy.StateImport;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.CopyItem;
-import io.hadron.core.pipeline.model.Mark;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Reading;
 import io.hadron.core.pipeline.model.PipelineRules;
-import io.hadron.core.pipeline.state.CopyRow;
-import io.hadron.core.pipeline.state.Instance;
-import io.hadron.core.pipeline.state.OpenRecord;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.model.StageRunFlag;
+import io.hadron.core.pipeline.state.OpenLogRecord;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.PortableRow;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
@@ -28,39 +28,39 @@ public final class PipelineLeader {
     private static final long CROWDED_MS = 50;
 
     private final PipelineState state;
-    private final Crews crews;
-    private final OpenRecord record;
+    private final PipelineWorkers workerTable;
+    private final OpenLogRecord record;
     private final long term;
     private final int batchBytes;
     private final MachineClock clock;
-    private final Intake intake;
-    private final TaskOffers offers;
-    private final Attempts attempts;
-    private final Orders orders;
-    private final Resumptions resumptions;
-    private final WaitIntake waits;
+    private final StartDecider intake;
+    private final TaskDispatcher offers;
+    private final AttemptDecider attempts;
+    private final OrderDecider orders;
+    private final ResumeDecider resumptions;
+    private final WaitDecider waits;
 
     public PipelineLeader(
             PipelineState state,
-            Crews crews,
-            OpenRecord record,
+            PipelineWorkers workerTable,
+            OpenLogRecord record,
             long term,
             int batchBytes,
             long driverMs) {
         this.state = state;
-        this.crews = crews;
+        this.workerTable = workerTable;
         this.record = record;
         this.term = term;
         this.batchBytes = batchBytes;
         this.clock = new MachineClock(state.lastMs(), driverMs);
-        this.intake = new Intake(state, record, clock);
-        this.offers = new TaskOffers(state, crews, record, clock);
-        this.attempts = new Attempts(crews, record, clock);
-        this.resumptions = new Resumptions(state, crews, attempts, record, clock);
-        this.orders = new Orders(state, record, clock, attempts);
+        this.intake = new StartDecider(state, record, clock);
+        this.offers = new TaskDispatcher(state, workerTable, record, clock);
+        this.attempts = new AttemptDecider(workerTable, record, clock);
+        this.resumptions = new ResumeDecider(state, workerTable, attempts, record, clock);
+        this.orders = new OrderDecider(state, record, clock, attempts);
         this.waits =
-                new WaitIntake(
-                        state, record, clock, new EventDelivery(state, record, clock, orders));
+                new WaitDecider(
+                        state, record, clock, new EventRouter(state, record, clock, orders));
     }
 
     /** Logs the term, unless the partition has never had a pipeline. */
@@ -93,7 +93,7 @@ public final class PipelineLeader {
             case PipelineInput.TimePassed in -> {
                 clock.wallAhead(in.wallAheadMs());
                 waits.followClock();
-                boolean crowded = state.shelving.isCrowded();
+                boolean crowded = state.spillPolicy.isCrowded();
                 if (!crowded) {
                     waits.admit();
                 }
@@ -119,7 +119,7 @@ public final class PipelineLeader {
                     record.decide(new PipelineEntry.Paced(in.pipeline(), in.mostRunning()));
             case PipelineInput.BatchPlaced in ->
                     record.decideLazily(new PipelineEntry.Placed(in.target(), in.baseOffset()));
-            case PipelineInput.WorkerJoined in -> step = crews.join(in);
+            case PipelineInput.WorkerJoined in -> step = workerTable.join(in);
             case PipelineInput.WorkerDraining in -> in.worker().window = 0;
             case PipelineInput.WorkerDemands in -> {
                 in.worker().demand(in.tasks());
@@ -127,7 +127,7 @@ public final class PipelineLeader {
             }
             case PipelineInput.WorkerLeft in -> {
                 attempts.takeBackAll(in.worker(), in.lost());
-                crews.leave(in.worker());
+                workerTable.leave(in.worker());
             }
             case PipelineInput.OrderGiven in -> {
                 step = orders.order(in);
@@ -137,7 +137,7 @@ public final class PipelineLeader {
             }
             case PipelineInput.Resume in -> step = resumptions.resume(in);
             case PipelineInput.Resolve in ->
-                    step = new Resolutions(state, record, clock).resolve(in);
+                    step = new ResolutionDecider(state, record, clock).resolve(in);
             case PipelineInput.CloseIds in -> {
                 if (state.rules().spillsInstances()) {
                     record.decideLazily(new PipelineEntry.IdsClosed(in.pipeline()));
@@ -198,20 +198,20 @@ public final class PipelineLeader {
     }
 
     private void takeOverCopy(PipelineInput.TakeOverCopy input) {
-        Pipeline pipeline = state.require(input.pipeline());
+        PartitionPipeline pipeline = state.require(input.pipeline());
         waits.followClock();
         record.decide(
                 new CopyEntry.TakenOver(
                         pipeline.id,
                         clock.nowMs(),
-                        CopyRow.unplaced(pipeline, state.outputs).stream()
+                        PortableRow.unplaced(pipeline, state.outputs).stream()
                                 .map(row -> row.output(pipeline))
                                 .map(output ->
                                         input.places().apply(output.stream(), output.partition()))
                                 .toList()));
         // The workers of these tasks belong to the other cluster, so none is awaited.
         for (StageRun run : pipeline.instances.takenRuns()) {
-            if (!run.is(Mark.REOPENED)) {
+            if (!run.is(StageRunFlag.REOPENED)) {
                 record.decide(
                         new PipelineEntry.Marked(
                                 pipeline.ref(run), clock.nowMs(), PipelineEntry.Fact.INTERRUPTED));
@@ -222,7 +222,7 @@ public final class PipelineLeader {
 
     private PipelineStep remove(ObjectId id) {
         String name = state.require(id).name;
-        crews.dismiss(id);
+        workerTable.dismiss(id);
         attempts.dismiss(id);
         record.decide(new PipelineEntry.Removed(id));
         return PipelineStep.accepted(new PipelineEffect.DismissWorkers(id, name));
@@ -236,8 +236,8 @@ public final class PipelineLeader {
     }
 
     private void move(PayloadMove move, List<ByteBuffer> bytes) {
-        Pipeline pipeline = state.pipelines().get(move.pipeline());
-        Instance instance = pipeline == null ? null : pipeline.instances.get(move.offset());
+        PartitionPipeline pipeline = state.pipelines().get(move.pipeline());
+        PipelineInstance instance = pipeline == null ? null : pipeline.instances.get(move.offset());
         if (instance != null && instance.blobs().equals(move.blobs())) {
             record.decide(new PipelineEntry.Moved(move.pipeline(), move.offset()), bytes);
         }
@@ -245,7 +245,7 @@ public final class PipelineLeader {
 
     /** Returns a time of the driver's clock. */
     public long nextDeadlineMs() {
-        if (state.shelving.isCrowded()) {
+        if (state.spillPolicy.isCrowded()) {
             return clock.toDriver(
                     Math.min(
                             clock.nowMs() + CROWDED_MS,

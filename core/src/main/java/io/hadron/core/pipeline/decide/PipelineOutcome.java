@@ -1,6 +1,6 @@
 package io.hadron.core.pipeline.decide;
 
-import io.hadron.core.pipeline.state.Graph;
+import io.hadron.core.pipeline.state.RevisionGraph;
 
 /**
  * The answer to an input. A client may hear of a change once the urgent entries so far are
@@ -11,13 +11,13 @@ public sealed interface PipelineOutcome {
     record Accepted() implements PipelineOutcome {}
 
     /** A worker was added. Later inputs name it by this handle. */
-    record Joined(Worker worker) implements PipelineOutcome {}
+    record Joined(ConnectedWorker worker) implements PipelineOutcome {}
 
     /** The task of a report is no longer with its worker. The stored state is unchanged. */
     record Stale() implements PipelineOutcome {}
 
     /** The worker holds the attempt that it named, under this token. */
-    record Resumed(long token, Graph graph, int stage, boolean cancelling, long leftMs)
+    record Resumed(long token, RevisionGraph graph, int stage, boolean cancelling, long leftMs)
             implements PipelineOutcome {}
 
     /** The task has its definite result from this sender already. Nothing has changed. */

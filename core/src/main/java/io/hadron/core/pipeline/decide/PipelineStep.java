@@ -3,8 +3,8 @@ package io.hadron.core.pipeline.decide;
 import java.util.List;
 
 /**
- * The result of a step. Its entries are applied already, and wait in the {@code OpenRecord}, since
- * the state names payloads by their place in that record.
+ * The result of a step. Its entries are applied already, and wait in the {@code OpenLogRecord},
+ * since the state names payloads by their place in that record.
  */
 public record PipelineStep(PipelineOutcome outcome, List<PipelineEffect> effects) {
     static final PipelineStep ACCEPTED = of(new PipelineOutcome.Accepted());

@@ -33,14 +33,14 @@ public sealed interface CopyEntry extends PipelineEntry.OfCopies {
         long id = entry.pipeline().value();
         switch (entry) {
             case Staged(ObjectId _, CopyItem item) -> {
-                PipelineRecords.numbers(
+                PipelineLogCodec.numbers(
                         out, STAGED, id, CopyItem.KINDS.indexOf(item.kind()), item.key());
                 CopyItem.writeBytes(out, item.bytes());
             }
-            case Merged e -> PipelineRecords.numbers(out, MERGED, id, e.most());
+            case Merged e -> PipelineLogCodec.numbers(out, MERGED, id, e.most());
             case TakenOver e -> {
-                PipelineRecords.numbers(out, TAKEN_OVER, id, e.atMs());
-                Lists.write(out, e.targets(), target -> out.writeTarget(target.orElse(null)));
+                PipelineLogCodec.numbers(out, TAKEN_OVER, id, e.atMs());
+                ListCodec.write(out, e.targets(), target -> out.writeTarget(target.orElse(null)));
             }
         }
     }
@@ -60,7 +60,7 @@ public sealed interface CopyEntry extends PipelineEntry.OfCopies {
                     new TakenOver(
                             id,
                             in.readNumber(),
-                            Lists.read(in, () -> Optional.ofNullable(in.readTarget())));
+                            ListCodec.read(in, () -> Optional.ofNullable(in.readTarget())));
         };
     }
 }

@@ -34,7 +34,7 @@ public record CopyItem(Kind kind, long key, ByteBuffer bytes) {
         PAYLOAD,
         /** A segment of {@code TriggerIds}. */
         IDS,
-        /** Ends a round with a {@code CopyHead}, or without bytes if nothing has changed. */
+        /** Ends a round with a {@code CopyHeaderCodec}, or without bytes if nothing has changed. */
         END
     }
 

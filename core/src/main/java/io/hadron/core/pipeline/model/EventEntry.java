@@ -18,7 +18,7 @@ public sealed interface EventEntry extends PipelineEntry.OfEvents {
     /**
      * An instance has got an event of {@code cancelOn}. The order is an entry of its own.
      *
-     * @param mark see {@code Mailbox.mark}
+     * @param mark see {@code EventMailbox.mark}
      * @param dueMs the end of the event's delay; 0 = none
      */
     record Withdrawn(ObjectId pipeline, long offset, long mark, long dueMs, long atMs, String text)
@@ -43,15 +43,18 @@ public sealed interface EventEntry extends PipelineEntry.OfEvents {
     record OffersClosed(ObjectId pipeline, long below) implements EventEntry {}
 
     /** This partition has looked at offers of a source. */
-    record OffersPassed(ObjectId pipeline, int source, OfferPosition position)
+    record OffersPassed(ObjectId pipeline, int source, EventOfferPosition position)
             implements EventEntry {}
 
     /** Records have missed their purpose. */
-    record StrayNoted(ObjectId pipeline, Stray stray) implements EventEntry {}
+    record StrayNoted(ObjectId pipeline, StrayEventReport stray) implements EventEntry {}
 
-    /** The next position in a source's offers rests on this part of its input. From level 14 on. */
-    record OffersSeen(ObjectId pipeline, int source, SeenInput sight) implements EventEntry {}
+    /**
+     * The next position in a source's offers is based on this part of its input. From level 14 on.
+     */
+    record OffersSeen(ObjectId pipeline, int source, SeenInputPrefix sight) implements EventEntry {}
 
     /** Another partition reports its position, and the events that it took. From level 14 on. */
-    record Handed(ObjectId pipeline, int taker, OfferPosition position) implements EventEntry {}
+    record Handed(ObjectId pipeline, int taker, EventOfferPosition position)
+            implements EventEntry {}
 }

@@ -231,7 +231,7 @@ public sealed interface PipelineEntry {
      */
     record IdsClosed(ObjectId pipeline) implements OfRows {}
 
-    /** Fixes the form of a stage's keys below an offset. See {@code KeyForms}. */
+    /** Fixes the form of a stage's keys below an offset. See {@code IdempotencyKeyForms}. */
     record KeysChosen(ObjectId pipeline, String stage, long end, boolean byWork)
             implements PipelineEntry {}
 

@@ -44,19 +44,19 @@ public final class PipelineSpecCodec {
         int version = spec.needsOutcomes() ? OUTCOMES : spec.isWorkflow() ? WORKFLOW : VERSION;
         out.writeByte(version);
         out.writeText(spec.input().value());
-        Lists.write(out, spec.triggers(), out::writeText);
+        ListCodec.write(out, spec.triggers(), out::writeText);
         out.writeNumber(spec.maxParallel());
         out.writeFlag(spec.ordering() == Ordering.KEY);
         out.writeText(spec.start().toString());
         out.writeNumber(spec.history());
         ObjectName deadLetter = spec.deadLetter();
         out.writeText(deadLetter == null ? "" : deadLetter.value());
-        Lists.write(out, spec.stages(), stage -> write(out, stage, version));
+        ListCodec.write(out, spec.stages(), stage -> write(out, stage, version));
         if (version >= WORKFLOW) {
             out.writeFlag(spec.unique());
         }
         if (version >= OUTCOMES) {
-            Lists.write(out, spec.events().cancelOn(), out::writeText);
+            ListCodec.write(out, spec.events().cancelOn(), out::writeText);
             writeTime(out, spec.events().earlyEvents());
             writeTime(out, spec.events().dedupe());
         }
@@ -74,9 +74,9 @@ public final class PipelineSpecCodec {
     private static void write(ByteWriter out, StageSpec stage, int version) {
         boolean workflow = version >= WORKFLOW;
         out.writeText(stage.name());
-        Lists.write(out, stage.after(), out::writeText);
-        Lists.write(out, stage.dependencies(), needed -> out.writeText(needed.toString()));
-        Lists.write(
+        ListCodec.write(out, stage.after(), out::writeText);
+        ListCodec.write(out, stage.dependencies(), needed -> out.writeText(needed.toString()));
+        ListCodec.write(
                 out,
                 stage.outputs(),
                 output -> {
@@ -100,7 +100,7 @@ public final class PipelineSpecCodec {
         StageSpec.Await await = stage.await();
         out.writeFlag(await != null);
         if (await != null) {
-            Lists.write(out, await.types(), out::writeText);
+            ListCodec.write(out, await.types(), out::writeText);
             writeTime(out, await.timeout());
             if (outcomes) {
                 out.writeFlag(await.continues());
@@ -110,9 +110,9 @@ public final class PipelineSpecCodec {
         if (stage.each() != null) {
             out.writeText(stage.each().toString());
         }
-        Lists.write(out, stage.onFailure(), out::writeText);
+        ListCodec.write(out, stage.onFailure(), out::writeText);
         if (outcomes) {
-            Lists.write(out, stage.uses(), used -> out.writeText(used.toString()));
+            ListCodec.write(out, stage.uses(), used -> out.writeText(used.toString()));
             out.writeFlag(stage.parksUnknown());
         }
     }
@@ -125,17 +125,18 @@ public final class PipelineSpecCodec {
         try {
             return new PipelineSpec(
                     new ObjectName(in.readText()),
-                    Lists.read(in, in::readText),
+                    ListCodec.read(in, in::readText),
                     in.readInt(),
                     in.readFlag() ? Ordering.KEY : Ordering.NONE,
                     StartPosition.parse(in.readText()),
                     in.readInt(),
                     optionalName(in.readText()),
-                    Lists.read(in, () -> readStage(in, version >= WORKFLOW, version >= OUTCOMES)),
+                    ListCodec.read(
+                            in, () -> readStage(in, version >= WORKFLOW, version >= OUTCOMES)),
                     version >= WORKFLOW && in.readFlag(),
                     version >= OUTCOMES
                             ? new EventRules(
-                                    Lists.read(in, in::readText), readTime(in), readTime(in))
+                                    ListCodec.read(in, in::readText), readTime(in), readTime(in))
                             : EventRules.NONE);
         } catch (IllegalArgumentException e) {
             throw new MalformedConsumerDataException("an invalid pipeline: " + e.getMessage());
@@ -149,17 +150,17 @@ public final class PipelineSpecCodec {
     private static StageSpec readStage(ByteReader in, boolean workflow, boolean outcomes) {
         return new StageSpec(
                 in.readText(),
-                Lists.read(in, in::readText),
-                Lists.read(in, () -> StageSpec.Dependency.parse(in.readText())),
-                Lists.read(in, () -> readOutput(in, workflow)),
+                ListCodec.read(in, in::readText),
+                ListCodec.read(in, () -> StageSpec.Dependency.parse(in.readText())),
+                ListCodec.read(in, () -> readOutput(in, workflow)),
                 Duration.ofMillis(in.readNumber()),
                 in.readInt(),
                 new Backoff(Duration.ofMillis(in.readNumber()), Duration.ofMillis(in.readNumber())),
                 workflow && in.readFlag() ? readAwait(in, outcomes) : null,
                 workflow && in.readFlag() ? StageSpec.Dependency.parse(in.readText()) : null,
-                workflow ? Lists.read(in, in::readText) : List.of(),
+                workflow ? ListCodec.read(in, in::readText) : List.of(),
                 outcomes
-                        ? Lists.read(in, () -> StageSpec.Dependency.parse(in.readText()))
+                        ? ListCodec.read(in, () -> StageSpec.Dependency.parse(in.readText()))
                         : List.of(),
                 outcomes && in.readFlag());
     }
@@ -176,6 +177,6 @@ public final class PipelineSpecCodec {
 
     private static StageSpec.Await readAwait(ByteReader in, boolean outcomes) {
         return new StageSpec.Await(
-                Lists.read(in, in::readText), readTime(in), outcomes && in.readFlag());
+                ListCodec.read(in, in::readText), readTime(in), outcomes && in.readFlag());
     }
 }

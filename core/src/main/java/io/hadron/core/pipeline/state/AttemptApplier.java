@@ -4,9 +4,7 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
-import io.hadron.core.pipeline.model.Mark;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Completed;
 import io.hadron.core.pipeline.model.PipelineEntry.Failed;
@@ -15,6 +13,8 @@ import io.hadron.core.pipeline.model.PipelineEntry.Out;
 import io.hadron.core.pipeline.model.PipelineEntry.Piece;
 import io.hadron.core.pipeline.model.PipelineEntry.Ref;
 import io.hadron.core.pipeline.model.PipelineEntry.Taken;
+import io.hadron.core.pipeline.model.StageRunFlag;
+import io.hadron.core.pipeline.model.TimelineNote;
 import java.util.Objects;
 import java.util.OptionalInt;
 
@@ -28,20 +28,20 @@ final class AttemptApplier {
         this.outputs = outputs;
     }
 
-    void taken(Pipeline pipeline, Taken entry) {
+    void taken(PartitionPipeline pipeline, Taken entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.READY);
         StageQueue queue = pipeline.queue(run);
         queue.remove(run);
         run.state = StageRun.State.TAKEN;
         run.attempts++;
         run.extraSeconds = 0;
-        run.set(Mark.PULLED, false);
+        run.set(StageRunFlag.PULLED, false);
         run.dueMs = entry.atMs();
         run.worker = entry.worker().intern();
         queue.add(run);
     }
 
-    void completed(Pipeline pipeline, Completed entry) {
+    void completed(PartitionPipeline pipeline, Completed entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
         int declared = run.spec().outputs().size();
         Invariant.check(
@@ -67,7 +67,7 @@ final class AttemptApplier {
         done(pipeline, run, entry.atMs(), entry.tookMs());
     }
 
-    void produced(Pipeline pipeline, PipelineEntry.Produced entry) {
+    void produced(PartitionPipeline pipeline, PipelineEntry.Produced entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
         Invariant.check(
                 run.instance.flow != null, "instance %d is no workflow", run.instance.offset);
@@ -83,13 +83,14 @@ final class AttemptApplier {
         done(pipeline, run, entry.atMs(), entry.tookMs());
     }
 
-    private static void done(Pipeline pipeline, StageRun run, long atMs, long tookMs) {
+    private static void done(PartitionPipeline pipeline, StageRun run, long atMs, long tookMs) {
         StageQueue queue = pipeline.queue(run);
         queue.remove(run);
         queue.done++;
         run.state = StageRun.State.DONE;
         if (run.item < 0) {
-            pipeline.instances.note(run.instance, run.ended(Note.Kind.DONE, atMs, tookMs, ""));
+            pipeline.instances.note(
+                    run.instance, run.ended(TimelineNote.Kind.DONE, atMs, tookMs, ""));
         }
         goOn(pipeline, run, atMs);
     }
@@ -97,10 +98,10 @@ final class AttemptApplier {
     /**
      * A reopened task took no place among the running instances, so the next stages wait for one.
      */
-    private static void goOn(Pipeline pipeline, StageRun run, long atMs) {
-        Instance instance = run.instance;
-        if (run.is(Mark.REOPENED)
-                && instance.phase == Phase.RUNNING
+    private static void goOn(PartitionPipeline pipeline, StageRun run, long atMs) {
+        PipelineInstance instance = run.instance;
+        if (run.is(StageRunFlag.REOPENED)
+                && instance.phase == InstancePhase.RUNNING
                 && pipeline.instances.running > pipeline.graph().spec().maxParallel()
                 && instance.tasks().stream().noneMatch(StageRun::isActive)) {
             pipeline.instances.admit(instance);
@@ -113,9 +114,14 @@ final class AttemptApplier {
      * @param position of the record in the list of its output
      */
     private StageRun.Result result(
-            Pipeline pipeline, StageRun run, Ref ref, int index, Piece piece, int position) {
-        Instance instance = run.instance;
-        Blob blob = payloads.next(piece.size());
+            PartitionPipeline pipeline,
+            StageRun run,
+            Ref ref,
+            int index,
+            Piece piece,
+            int position) {
+        PipelineInstance instance = run.instance;
+        PayloadRef blob = payloads.next(piece.size());
         StageRun.Result result = new StageRun.Result();
         result.output = piece.output();
         result.kept =
@@ -130,7 +136,7 @@ final class AttemptApplier {
             outputs.add(
                     target,
                     Objects.requireNonNull(declared.stream()),
-                    new Output(
+                    new PendingOutput(
                             blob,
                             pipeline.name,
                             ref,
@@ -143,7 +149,7 @@ final class AttemptApplier {
         return result;
     }
 
-    void failed(Pipeline pipeline, Failed entry) {
+    void failed(PartitionPipeline pipeline, Failed entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
         Invariant.check(
                 run.hasAttemptsLeft(), "a retry after the last of %d attempts", run.attempts);
@@ -153,69 +159,71 @@ final class AttemptApplier {
         pipeline.queue(run).add(run);
     }
 
-    void givenUp(Pipeline pipeline, GivenUp entry) {
+    void givenUp(PartitionPipeline pipeline, GivenUp entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
         pipeline.endAttempt(run, entry.atMs(), entry.tookMs(), entry.reason());
-        pipeline.setbacks.giveUp(run, entry.atMs(), entry.reason());
+        pipeline.failures.giveUp(run, entry.atMs(), entry.reason());
         goOn(pipeline, run, entry.atMs());
     }
 
-    void marked(Pipeline pipeline, PipelineEntry.Marked entry) {
+    void marked(PartitionPipeline pipeline, PipelineEntry.Marked entry) {
         Ref ref = entry.ref();
         switch (entry.fact()) {
-            case LENT -> run(pipeline, ref, StageRun.State.READY).set(Mark.LENT, true);
+            case LENT -> run(pipeline, ref, StageRun.State.READY).set(StageRunFlag.LENT, true);
             case RETURNED ->
                     returned(pipeline, run(pipeline, ref, StageRun.State.READY), entry.atMs());
-            case PULLED -> run(pipeline, ref, StageRun.State.TAKEN).set(Mark.PULLED, true);
-            case REJECTED -> run(pipeline, ref, StageRun.State.TAKEN).set(Mark.REJECTED, true);
+            case PULLED -> run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.PULLED, true);
+            case REJECTED ->
+                    run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.REJECTED, true);
             case INTERRUPTED ->
                     interrupted(pipeline, run(pipeline, ref, StageRun.State.TAKEN), entry.atMs());
         }
     }
 
-    private static void returned(Pipeline pipeline, StageRun run, long atMs) {
-        run.set(Mark.LENT, false);
+    private static void returned(PartitionPipeline pipeline, StageRun run, long atMs) {
+        run.set(StageRunFlag.LENT, false);
         if (run.instance.cancels(run.stage)) {
-            new FlowStep(pipeline, run.instance, atMs).stop(run.stage);
+            new WorkflowAdvancer(pipeline, run.instance, atMs).stop(run.stage);
             pipeline.goOn(run.instance, atMs);
         }
     }
 
-    private static void interrupted(Pipeline pipeline, StageRun run, long atMs) {
+    private static void interrupted(PartitionPipeline pipeline, StageRun run, long atMs) {
         pipeline.instances.note(
                 run.instance,
-                run.ended(Note.Kind.INTERRUPTED, atMs, Math.max(0, atMs - run.dueMs), ""));
+                run.ended(TimelineNote.Kind.INTERRUPTED, atMs, Math.max(0, atMs - run.dueMs), ""));
         run.attempts--;
         run.dueMs = 0;
-        run.set(Mark.INTERRUPTED, true);
+        run.set(StageRunFlag.INTERRUPTED, true);
         pipeline.change(run, StageRun.State.READY);
     }
 
-    void extended(Pipeline pipeline, PipelineEntry.Extended entry) {
+    void extended(PartitionPipeline pipeline, PipelineEntry.Extended entry) {
         run(pipeline, entry.ref(), StageRun.State.TAKEN).extraSeconds = entry.seconds();
     }
 
-    void reopened(Pipeline pipeline, PipelineEntry.Reopened entry) {
-        Instance instance = pipeline.instance(entry.ref().offset());
-        pipeline.instances.move(instance, Phase.RUNNING);
+    void reopened(PartitionPipeline pipeline, PipelineEntry.Reopened entry) {
+        PipelineInstance instance = pipeline.instance(entry.ref().offset());
+        pipeline.instances.move(instance, InstancePhase.RUNNING);
         StageRun run = run(pipeline, entry.ref(), StageRun.State.PARKED);
         pipeline.change(run, StageRun.State.TAKEN);
-        run.set(Mark.REOPENED, true);
-        run.set(Mark.REJECTED, false);
-        run.set(Mark.LETTER, false);
+        run.set(StageRunFlag.REOPENED, true);
+        run.set(StageRunFlag.REJECTED, false);
+        run.set(StageRunFlag.LETTER, false);
         if (!instance.isParked(OptionalInt.empty())) {
             pipeline.instances.parked.remove(instance);
         }
         if (!entry.operator().isEmpty()) {
-            run.set(Mark.RESOLVED, true);
+            run.set(StageRunFlag.RESOLVED, true);
             run.worker = entry.operator().intern();
-            pipeline.instances.note(instance, run.ended(Note.Kind.RESOLVED, entry.atMs(), 0, ""));
+            pipeline.instances.note(
+                    instance, run.ended(TimelineNote.Kind.RESOLVED, entry.atMs(), 0, ""));
         }
     }
 
     /** Returns the stage of an entry. It must have this state, in an instance that runs. */
-    private static StageRun run(Pipeline pipeline, Ref ref, StageRun.State expected) {
-        Instance instance = pipeline.instance(ref.offset());
+    private static StageRun run(PartitionPipeline pipeline, Ref ref, StageRun.State expected) {
+        PipelineInstance instance = pipeline.instance(ref.offset());
         instance.checkStage(ref.stage());
         StageRun run = instance.task(ref.stage(), ref.item());
         if (run == null || run.state != expected) {
@@ -230,7 +238,7 @@ final class AttemptApplier {
                             + expected);
         }
         Invariant.check(
-                instance.phase == Phase.RUNNING,
+                instance.phase == InstancePhase.RUNNING,
                 "instance %d has an active stage, but does not run",
                 instance.offset);
         return run;

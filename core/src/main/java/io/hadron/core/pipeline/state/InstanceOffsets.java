@@ -12,8 +12,8 @@ public record InstanceOffsets(InstanceTable table, boolean parkedOnly) {
 
     /** Returns the lowest offset from one offset up to, but without, another; or -1. */
     public long ceiling(long from, long to) {
-        Map.Entry<Long, Instance> entry = table.resident.ceilingEntry(from);
-        Instance resident =
+        Map.Entry<Long, PipelineInstance> entry = table.resident.ceilingEntry(from);
+        PipelineInstance resident =
                 entry == null
                         ? null
                         : parkedOnly ? table.parked.ceiling(entry.getValue()) : entry.getValue();

@@ -3,7 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.rows.RowKey;
 import io.hadron.core.rows.RowTable;
 import io.hadron.core.rows.Rows;
@@ -28,12 +28,13 @@ public final class InstanceRows {
     final RowTable timers;
 
     /**
-     * By the hash of the key, {@link Flow#wants} and offset. The value is {@link Flow#keyCheck}.
+     * By the hash of the key, {@link WorkflowState#wants} and offset. The value is {@link
+     * WorkflowState#keyCheck}.
      */
     final RowTable keys;
 
     public final RowPayloads payloads;
-    public final RowCounts counts = new RowCounts();
+    public final InstanceRowCounts counts = new InstanceRowCounts();
 
     /** The instances that were decoded, until the machine collects the number. */
     long decoded;
@@ -43,14 +44,14 @@ public final class InstanceRows {
     private final RowTable tails;
 
     private final Rows rows;
-    private final Map<Long, Graph> graphs;
+    private final Map<Long, RevisionGraph> graphs;
 
     /** A leader reads an instance to decide an entry, and again to apply it. */
-    private @Nullable Instance last;
+    private @Nullable PipelineInstance last;
 
     private int lastBytes;
 
-    InstanceRows(Rows rows, PayloadTable held, Map<Long, Graph> graphs) {
+    InstanceRows(Rows rows, PayloadTable held, Map<Long, RevisionGraph> graphs) {
         this.rows = rows;
         this.graphs = graphs;
         all = rows.table();
@@ -77,7 +78,7 @@ public final class InstanceRows {
     }
 
     /** Returns an unpacked instance for reading, or null. */
-    @Nullable Instance get(long offset) {
+    @Nullable PipelineInstance get(long offset) {
         if (last != null && last.offset == offset) {
             return last;
         }
@@ -86,7 +87,7 @@ public final class InstanceRows {
             return null;
         }
         try {
-            last = RowCodec.decode(offset, bytes, graphs);
+            last = InstanceRowCodec.decode(offset, bytes, graphs);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw rows.damage("the row of instance " + offset + " cannot be read: " + e);
         }
@@ -96,8 +97,8 @@ public final class InstanceRows {
     }
 
     /** As {@link #get}, for an instance that an index names. */
-    public Instance require(long offset) {
-        Instance instance = get(offset);
+    public PipelineInstance require(long offset) {
+        PipelineInstance instance = get(offset);
         if (instance == null) {
             throw rows.damage("the row of instance " + offset + " is missing");
         }
@@ -105,8 +106,8 @@ public final class InstanceRows {
     }
 
     /** Stores an unpacked instance, and takes over its payloads. */
-    void put(Instance instance) {
-        byte[] bytes = RowCodec.encode(instance);
+    void put(PipelineInstance instance) {
+        byte[] bytes = InstanceRowCodec.encode(instance);
         all.insert(RowKey.of(instance.offset), bytes);
         index(instance, RowTable::insert);
         payloads.add(instance.offset, instance.blobs());
@@ -114,8 +115,8 @@ public final class InstanceRows {
     }
 
     /** Undoes {@link #put}. */
-    Instance take(long offset) {
-        Instance instance = require(offset);
+    PipelineInstance take(long offset) {
+        PipelineInstance instance = require(offset);
         last = null;
         all.delete(RowKey.of(offset));
         index(instance, (table, key, _) -> table.delete(key));
@@ -128,35 +129,36 @@ public final class InstanceRows {
         void apply(RowTable table, RowKey key, byte[] value);
     }
 
-    private void index(Instance instance, Change change) {
+    private void index(PipelineInstance instance, Change change) {
         long offset = instance.offset;
-        Flow flow = instance.flow;
+        WorkflowState flow = instance.flow;
         if (instance.isParked(OptionalInt.empty())) {
             change.apply(parked, RowKey.of(offset), RowTable.NO_VALUE);
         }
-        if (instance.phase == Phase.QUEUED) {
+        if (instance.phase == InstancePhase.QUEUED) {
             change.apply(queued, RowKey.of(offset), RowTable.NO_VALUE);
-        } else if (instance.phase == Phase.DELAYED) {
+        } else if (instance.phase == InstancePhase.DELAYED) {
             change.apply(delayed, new RowKey(instance.timeMs, 0, offset), RowTable.NO_VALUE);
         }
-        if (flow != null && flow.wakeMs != Flow.NEVER) {
+        if (flow != null && flow.wakeMs != WorkflowState.NEVER) {
             change.apply(timers, new RowKey(flow.wakeMs, 0, offset), RowTable.NO_VALUE);
         }
         if (instance.keyHash != InputEvent.NO_KEY) {
-            change.apply(keys, KeyIndex.key(instance), bytes(flow == null ? 0 : flow.keyCheck));
+            change.apply(
+                    keys, InstanceKeyIndex.key(instance), bytes(flow == null ? 0 : flow.keyCheck));
         }
-        if (instance.inLane) {
+        if (instance.inKeyQueue) {
             toggleTail(instance);
             if (instance.before >= 0) {
-                change.apply(links, KeyLanes.link(instance), RowTable.NO_VALUE);
+                change.apply(links, KeyOrderQueues.link(instance), RowTable.NO_VALUE);
             }
         }
     }
 
-    private void toggleTail(Instance instance) {
+    private void toggleTail(PipelineInstance instance) {
         RowKey key = new RowKey(instance.keyHash, 0, 0);
         long old = tail(instance.keyHash);
-        long now = old ^ KeyLanes.share(instance);
+        long now = old ^ KeyOrderQueues.share(instance);
         if (old != 0) {
             tails.delete(key);
         }
@@ -165,7 +167,7 @@ public final class InstanceRows {
         }
     }
 
-    /** Returns the combined {@link KeyLanes#share} of the rows of a key. */
+    /** Returns the combined {@link KeyOrderQueues#share} of the rows of a key. */
     long tail(long keyHash) {
         byte[] value = counts.keys.mayHave(keyHash) ? tails.get(new RowKey(keyHash, 0, 0)) : null;
         return value == null ? 0 : ByteBuffer.wrap(value).getLong();

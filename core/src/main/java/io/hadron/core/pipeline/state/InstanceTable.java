@@ -4,9 +4,9 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.rows.RowKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,28 +29,28 @@ public final class InstanceTable {
     /** The resting instances on disk. The collections and sums here do not include them. */
     public final InstanceRows rows;
 
-    final KeyLanes lanes;
+    final KeyOrderQueues keyQueues;
 
     /** The open and ended instances in the heap. */
-    final TreeMap<Long, Instance> resident = new TreeMap<>();
+    final TreeMap<Long, PipelineInstance> resident = new TreeMap<>();
 
     /** Instances with a parked stage. */
-    final TreeSet<Instance> parked = new TreeSet<>(Instance.BY_OFFSET);
+    final TreeSet<PipelineInstance> parked = new TreeSet<>(PipelineInstance.BY_OFFSET);
 
-    private final TreeSet<Instance> queued = new TreeSet<>(Instance.BY_OFFSET);
-    private final TreeSet<Instance> delayed =
+    private final TreeSet<PipelineInstance> queued = new TreeSet<>(PipelineInstance.BY_OFFSET);
+    private final TreeSet<PipelineInstance> delayed =
             new TreeSet<>(
-                    Comparator.<Instance>comparingLong(instance -> instance.timeMs)
-                            .thenComparing(Instance.BY_OFFSET));
+                    Comparator.<PipelineInstance>comparingLong(instance -> instance.timeMs)
+                            .thenComparing(PipelineInstance.BY_OFFSET));
 
     /** Ended instances, in the order of their ends. */
-    final SequencedSet<Instance> history = new LinkedHashSet<>();
+    final SequencedSet<PipelineInstance> history = new LinkedHashSet<>();
 
     /** The dead-lettered instances of the history, by key. A redrive opens them again. */
-    private final TreeSet<Instance> letters =
+    private final TreeSet<PipelineInstance> letters =
             new TreeSet<>(
-                    Comparator.<Instance>comparingLong(instance -> instance.keyHash)
-                            .thenComparing(Instance.BY_OFFSET));
+                    Comparator.<PipelineInstance>comparingLong(instance -> instance.keyHash)
+                            .thenComparing(PipelineInstance.BY_OFFSET));
 
     /** One for each export. They hear of every change of an instance. */
     final List<UnsentInstances> watchers = new ArrayList<>(0);
@@ -64,25 +64,25 @@ public final class InstanceTable {
 
     long historyHeapBytes;
 
-    private final Shelf shelf;
+    private final InstanceSpiller spiller;
     private int behindKey;
     private @Nullable EventIdentity lastOrigin;
 
-    InstanceTable(InstanceRows rows, Shelf shelf) {
+    InstanceTable(InstanceRows rows, InstanceSpiller spiller) {
         this.rows = rows;
-        this.shelf = shelf;
-        this.lanes = new KeyLanes(rows);
+        this.spiller = spiller;
+        this.keyQueues = new KeyOrderQueues(rows);
     }
 
-    public NavigableMap<Long, Instance> resident() {
+    public NavigableMap<Long, PipelineInstance> resident() {
         return Collections.unmodifiableNavigableMap(resident);
     }
 
-    public NavigableSet<Instance> parked() {
+    public NavigableSet<PipelineInstance> parked() {
         return Collections.unmodifiableNavigableSet(parked);
     }
 
-    public Set<Instance> history() {
+    public Set<PipelineInstance> history() {
         return Collections.unmodifiableSet(history);
     }
 
@@ -124,25 +124,25 @@ public final class InstanceTable {
 
     /** Counts the instances that run, or wait only for other instances. */
     int inLine() {
-        return running + queued() + behindKey + rows.counts.in(Phase.BEHIND_KEY);
+        return running + queued() + behindKey + rows.counts.in(InstancePhase.BEHIND_KEY);
     }
 
     /** Returns an instance for reading, or null. That of a row does not follow later entries. */
-    public @Nullable Instance get(long offset) {
-        Instance instance = resident.get(offset);
+    public @Nullable PipelineInstance get(long offset) {
+        PipelineInstance instance = resident.get(offset);
         return instance != null ? instance : rows.get(offset);
     }
 
     /** As {@link #get}, for an instance that an index names. */
-    public Instance require(long offset) {
-        Instance instance = resident.get(offset);
+    public PipelineInstance require(long offset) {
+        PipelineInstance instance = resident.get(offset);
         return instance != null ? instance : rows.require(offset);
     }
 
     /** As {@link #require}, and makes the instance resident. */
-    Instance fetch(long offset) {
-        Instance instance = resident.get(offset);
-        return instance != null ? instance : shelf.fetch(offset);
+    PipelineInstance fetch(long offset) {
+        PipelineInstance instance = resident.get(offset);
+        return instance != null ? instance : spiller.fetch(offset);
     }
 
     public boolean has(long offset) {
@@ -159,7 +159,7 @@ public final class InstanceTable {
         return Math.max(resident.isEmpty() ? 0 : resident.lastKey() + 1, rows.all.end().offset());
     }
 
-    Instance fetchQueued() {
+    PipelineInstance fetchQueued() {
         return rows.queued.isEmpty()
                         || (!queued.isEmpty()
                                 && queued.first().offset < rows.queued.first().offset())
@@ -167,7 +167,7 @@ public final class InstanceTable {
                 : fetch(rows.queued.first().offset());
     }
 
-    Instance fetchDelayed() {
+    PipelineInstance fetchDelayed() {
         return rows.delayed.isEmpty()
                         || (!delayed.isEmpty()
                                 && new RowKey(delayed.first().timeMs, 0, delayed.first().offset)
@@ -184,15 +184,15 @@ public final class InstanceTable {
     }
 
     /** Returns the dead-lettered instances of a workflow that have a key. */
-    public List<Instance> letters(long keyHash, long keyCheck) {
+    public List<PipelineInstance> letters(long keyHash, long keyCheck) {
         if (letters.isEmpty() || keyHash == InputEvent.NO_KEY) {
             return List.of();
         }
-        Instance any = letters.first();
+        PipelineInstance any = letters.first();
         return letters
                 .subSet(
-                        new Instance(-1, any.graph, keyHash, any.root),
-                        new Instance(Long.MAX_VALUE, any.graph, keyHash, any.root))
+                        new PipelineInstance(-1, any.graph, keyHash, any.root),
+                        new PipelineInstance(Long.MAX_VALUE, any.graph, keyHash, any.root))
                 .stream()
                 .filter(letter ->
                         letter.requireFlow().keyCheck == keyCheck
@@ -200,18 +200,18 @@ public final class InstanceTable {
                 .toList();
     }
 
-    void changed(Instance instance) {
+    void changed(PipelineInstance instance) {
         tell(instance, true);
     }
 
-    private void tell(Instance instance, boolean existed) {
+    private void tell(PipelineInstance instance, boolean existed) {
         for (int i = 0; i < watchers.size(); i++) {
             watchers.get(i).changed(instance.offset, existed);
         }
     }
 
     /** The events of a term need only one identity on the heap. */
-    private void shareOrigin(Instance instance) {
+    private void shareOrigin(PipelineInstance instance) {
         EventIdentity own = instance.identity;
         if (own != null && own.work() == null) {
             lastOrigin = own.equals(lastOrigin) ? lastOrigin : own;
@@ -219,7 +219,7 @@ public final class InstanceTable {
         }
     }
 
-    void add(Instance instance) {
+    void add(PipelineInstance instance) {
         tell(instance, false);
         shareOrigin(instance);
         Invariant.check(
@@ -230,60 +230,60 @@ public final class InstanceTable {
     }
 
     /** Adds a line to the timeline of an open instance. */
-    void note(Instance instance, Note note) {
+    void note(PipelineInstance instance, TimelineNote note) {
         heapBytes -= instance.heapBytes();
         instance.note(note);
         heapBytes += instance.heapBytes();
     }
 
     /** Puts the instance behind the open instances of its key, if its revision asks for order. */
-    void joinLane(Instance instance) {
+    void joinKeyQueue(PipelineInstance instance) {
         if (instance.graph.spec().ordering() == Ordering.KEY
                 && instance.keyHash != InputEvent.NO_KEY) {
-            instance.inLane = true;
-            instance.before = lanes.last(instance.keyHash);
-            lanes.add(instance);
+            instance.inKeyQueue = true;
+            instance.before = keyQueues.last(instance.keyHash);
+            keyQueues.add(instance);
         }
     }
 
     /** Takes the instance out of its key's list. The next instance may then run. */
-    void leaveLane(Instance instance) {
-        if (!instance.inLane) {
+    void leaveKeyQueue(PipelineInstance instance) {
+        if (!instance.inKeyQueue) {
             return;
         }
         long before = instance.before;
-        long next = lanes.behind(instance);
-        lanes.remove(instance);
-        instance.inLane = false;
+        long next = keyQueues.behind(instance);
+        keyQueues.remove(instance);
+        instance.inKeyQueue = false;
         instance.before = -1;
         if (next >= 0) {
-            Instance behind = fetch(next);
-            lanes.remove(behind);
+            PipelineInstance behind = fetch(next);
+            keyQueues.remove(behind);
             behind.before = before;
-            lanes.add(behind);
+            keyQueues.add(behind);
             changed(behind);
-            if (behind.phase == Phase.BEHIND_KEY) {
+            if (behind.phase == InstancePhase.BEHIND_KEY) {
                 admit(behind);
             }
         }
     }
 
     /** Ends the delay of an instance. It joins the line of its key, unless it has a place there. */
-    void wake(Instance instance) {
-        move(instance, Phase.PARKED); // the time orders the delayed instances
+    void wake(PipelineInstance instance) {
+        move(instance, InstancePhase.PARKED); // the time orders the delayed instances
         instance.timeMs = 0;
-        if (!instance.inLane) {
-            joinLane(instance);
+        if (!instance.inKeyQueue) {
+            joinKeyQueue(instance);
         }
         admit(instance);
     }
 
     /** Takes the instances whose delay ends after this time out of the lines of their keys. */
     void freeKeys(long dueMs) {
-        for (Instance instance : resident.values()) {
-            if (instance.inLane && instance.timeMs > dueMs) {
-                leaveLane(instance);
-                if (instance.phase == Phase.BEHIND_KEY) {
+        for (PipelineInstance instance : resident.values()) {
+            if (instance.inKeyQueue && instance.timeMs > dueMs) {
+                leaveKeyQueue(instance);
+                if (instance.phase == InstancePhase.BEHIND_KEY) {
                     admit(instance);
                 }
             }
@@ -291,22 +291,22 @@ public final class InstanceTable {
     }
 
     /** Lets an instance wait for its key, its time or a free place. */
-    void admit(Instance instance) {
+    void admit(PipelineInstance instance) {
         move(
                 instance,
                 instance.before >= 0
-                        ? Phase.BEHIND_KEY
-                        : instance.timeMs > 0 ? Phase.DELAYED : Phase.QUEUED);
+                        ? InstancePhase.BEHIND_KEY
+                        : instance.timeMs > 0 ? InstancePhase.DELAYED : InstancePhase.QUEUED);
     }
 
-    void move(Instance instance, Phase to) {
+    void move(PipelineInstance instance, InstancePhase to) {
         changed(instance);
         leave(instance);
         instance.phase = to;
         enter(instance);
     }
 
-    private void leave(Instance instance) {
+    private void leave(PipelineInstance instance) {
         switch (instance.phase) {
             case DELAYED -> delayed.remove(instance);
             case QUEUED -> queued.remove(instance);
@@ -323,7 +323,7 @@ public final class InstanceTable {
         }
     }
 
-    private void enter(Instance instance) {
+    private void enter(PipelineInstance instance) {
         switch (instance.phase) {
             case DELAYED -> delayed.add(instance);
             case QUEUED -> queued.add(instance);
@@ -331,7 +331,7 @@ public final class InstanceTable {
             case WAITING -> waiting++;
             case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.add(instance);
-                if (instance.phase == Phase.DEAD_LETTERED && instance.flow != null) {
+                if (instance.phase == InstancePhase.DEAD_LETTERED && instance.flow != null) {
                     letters.add(instance);
                 }
                 historyBytes += instance.storedBytes();
@@ -343,14 +343,14 @@ public final class InstanceTable {
     }
 
     /** Adds an instance of a snapshot. */
-    void restore(Instance instance) {
+    void restore(PipelineInstance instance) {
         tell(instance, false);
         attach(instance);
     }
 
     /** Makes an instance resident. */
-    void attach(Instance instance) {
-        lanes.add(instance);
+    void attach(PipelineInstance instance) {
+        keyQueues.add(instance);
         shareOrigin(instance);
         resident.put(instance.offset, instance);
         heapBytes += instance.heapBytes();
@@ -363,26 +363,26 @@ public final class InstanceTable {
     /**
      * Removes and returns the oldest ended instance if the history is too large; otherwise null.
      */
-    @Nullable Instance expire(int most) {
+    @Nullable PipelineInstance expire(int most) {
         if (history.size() <= most && historyBytes <= PipelineLimits.HISTORY_BYTES) {
             return null;
         }
-        Instance oldest = history.getFirst();
+        PipelineInstance oldest = history.getFirst();
         remove(oldest);
         return oldest;
     }
 
     /** Undoes {@link #attach}. */
-    void detach(Instance instance) {
+    void detach(PipelineInstance instance) {
         leave(instance);
-        lanes.remove(instance);
+        keyQueues.remove(instance);
         parked.remove(instance);
         heapBytes -= instance.heapBytes();
         resident.remove(instance.offset);
     }
 
     /** Removes a resident instance, without closing the gap in the line of its key. */
-    void remove(Instance instance) {
+    void remove(PipelineInstance instance) {
         detach(instance);
         for (int i = 0; i < watchers.size(); i++) {
             watchers.get(i).removed(instance.offset);
@@ -397,7 +397,7 @@ public final class InstanceTable {
     /** Returns the runs whose attempts have begun. */
     public List<StageRun> takenRuns() {
         List<StageRun> taken = new ArrayList<>();
-        for (Instance instance : resident.values()) {
+        for (PipelineInstance instance : resident.values()) {
             for (StageRun run : instance.runs) {
                 if (run != null && run.state == StageRun.State.TAKEN) {
                     run.tasks().stream()

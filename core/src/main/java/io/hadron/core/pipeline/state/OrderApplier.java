@@ -1,11 +1,11 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.TimelineNote;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -13,12 +13,12 @@ import java.util.OptionalInt;
 
 /** Applies one order of an operator to its instance. */
 public final class OrderApplier {
-    private final Pipeline pipeline;
+    private final PartitionPipeline pipeline;
     private final InstanceTable instances;
-    private final Instance instance;
+    private final PipelineInstance instance;
     private final Ordered entry;
 
-    OrderApplier(Pipeline pipeline, Ordered entry) {
+    OrderApplier(PartitionPipeline pipeline, Ordered entry) {
         this.pipeline = pipeline;
         this.instances = pipeline.instances;
         this.instance = pipeline.instance(entry.offset());
@@ -72,7 +72,7 @@ public final class OrderApplier {
                             .filter(item -> item.state == StageRun.State.PARKED)
                             .forEach(item -> pipeline.change(item, StageRun.State.PENDING));
                 }
-                note(Note.Kind.RETRIED, run.stage, 0);
+                note(TimelineNote.Kind.RETRIED, run.stage, 0);
             }
         }
         revise();
@@ -99,7 +99,7 @@ public final class OrderApplier {
     }
 
     /** Returns the stages of which a retry or a rerun keeps nothing. */
-    public static BitSet anew(Instance instance, Order order, OptionalInt stage) {
+    public static BitSet anew(PipelineInstance instance, Order order, OptionalInt stage) {
         if (order.isRerun() && stage.isPresent()) {
             return instance.graph.from(stage.getAsInt());
         }
@@ -118,23 +118,23 @@ public final class OrderApplier {
     }
 
     private void revise() {
-        Graph newest = pipeline.graph();
+        RevisionGraph newest = pipeline.graph();
         if (entry.order().isLatest() && !newest.equals(instance.graph)) {
             new RevisionChange(instance, instance.graph, newest).apply(pipeline);
             instances.note(
                     instance,
-                    Note.of(
+                    TimelineNote.of(
                             entry.atMs(),
-                            Note.Kind.REVISED,
+                            TimelineNote.Kind.REVISED,
                             entry.who().intern(),
                             Long.toString(newest.revision())));
         }
     }
 
     private void compensate() {
-        note(Note.Kind.COMPENSATING, Note.NO_STAGE, 0);
+        note(TimelineNote.Kind.COMPENSATING, TimelineNote.NO_STAGE, 0);
         instance.requireFlow().cancelling = true;
-        FlowStep step = new FlowStep(pipeline, instance, entry.atMs());
+        WorkflowAdvancer step = new WorkflowAdvancer(pipeline, instance, entry.atMs());
         instance.graph.flow.order.stream().filter(instance::cancels).forEach(step::stop);
         // The compensation must not wait for a long back-off of the stage whose outcome it needs.
         for (StageRun task : instance.tasks()) {
@@ -150,12 +150,14 @@ public final class OrderApplier {
     }
 
     private void cancel() {
-        note(Note.Kind.CANCELLED, Note.NO_STAGE, 0);
-        pipeline.end(instance, Phase.CANCELLED, Pipeline.Count.CANCELLED, entry.atMs());
+        note(TimelineNote.Kind.CANCELLED, TimelineNote.NO_STAGE, 0);
+        pipeline.end(
+                instance, InstancePhase.CANCELLED, PartitionPipeline.Count.CANCELLED, entry.atMs());
     }
 
     private void rerun() {
-        instances.move(instance, Phase.PARKED); // out of the history, before its size changes
+        instances.move(
+                instance, InstancePhase.PARKED); // out of the history, before its size changes
         BitSet anew = anew(instance, entry.order(), entry.stage());
         for (StageRun run : instance.runs) {
             if (run != null && anew.get(run.stage)) {
@@ -169,31 +171,33 @@ public final class OrderApplier {
             instance.flow.cancelling = false;
         }
         if (instance.flow != null && instance.flow.mailbox != null) {
-            instance.flow.mailbox.cancelAtMs = Flow.NEVER;
+            instance.flow.mailbox.cancelAtMs = WorkflowState.NEVER;
         }
         instance.run++;
         instance.timeMs = 0;
-        note(Note.Kind.RERUN, entry.stage().orElse(Note.NO_STAGE), instance.run);
+        note(TimelineNote.Kind.RERUN, entry.stage().orElse(TimelineNote.NO_STAGE), instance.run);
         revise();
         reopen();
     }
 
     /** The unfinished stages begin again in the same run, and so with their idempotency keys. */
     private void redrive() {
-        instances.move(instance, Phase.PARKED); // out of the history, before its size changes
+        instances.move(
+                instance, InstancePhase.PARKED); // out of the history, before its size changes
         instance.timeMs = 0;
-        note(Note.Kind.REDRIVEN, Note.NO_STAGE, 0);
+        note(TimelineNote.Kind.REDRIVEN, TimelineNote.NO_STAGE, 0);
         reopen();
     }
 
     private void reopen() {
         pipeline.keys.add(instance);
-        instances.joinLane(instance);
+        instances.joinKeyQueue(instance);
         instances.admit(instance);
     }
 
-    private void note(Note.Kind kind, int stage, int attempt) {
+    private void note(TimelineNote.Kind kind, int stage, int attempt) {
         instances.note(
-                instance, new Note(entry.atMs(), kind, stage, attempt, 0, entry.who().intern()));
+                instance,
+                new TimelineNote(entry.atMs(), kind, stage, attempt, 0, entry.who().intern()));
     }
 }

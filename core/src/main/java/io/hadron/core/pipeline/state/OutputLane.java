@@ -17,7 +17,7 @@ import java.util.List;
 public final class OutputLane {
     /** The outputs that one log record sends to the partition, or a part of them. */
     public static final class Batch {
-        final List<Output> outputs = new ArrayList<>();
+        final List<PendingOutput> outputs = new ArrayList<>();
         final int epoch;
         final long sequence;
         long logOffset = -1;
@@ -28,7 +28,7 @@ public final class OutputLane {
             this.sequence = sequence;
         }
 
-        public List<Output> outputs() {
+        public List<PendingOutput> outputs() {
             return Collections.unmodifiableList(outputs);
         }
 
@@ -50,7 +50,7 @@ public final class OutputLane {
             return boundBytes;
         }
 
-        void add(Output output) {
+        void add(PendingOutput output) {
             outputs.add(output);
             boundBytes += output.boundBytes();
         }

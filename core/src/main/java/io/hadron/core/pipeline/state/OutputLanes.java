@@ -56,7 +56,7 @@ public final class OutputLanes {
         }
     }
 
-    void add(TargetPartition target, QualifiedName stream, Output output) {
+    void add(TargetPartition target, QualifiedName stream, PendingOutput output) {
         OutputLane lane = lanes.computeIfAbsent(target, _ -> new OutputLane(target, stream));
         OutputLane.Batch batch = lane.batches.peekLast();
         if (batch == null
@@ -70,7 +70,7 @@ public final class OutputLanes {
         put(lane, batch, output);
     }
 
-    void put(OutputLane lane, OutputLane.Batch batch, Output output) {
+    void put(OutputLane lane, OutputLane.Batch batch, PendingOutput output) {
         batch.add(output);
         payloads.hold(output.blob());
         unplaced.merge(lane.stream, (long) output.blob().size(), Long::sum);
@@ -90,7 +90,7 @@ public final class OutputLanes {
             throw new InvariantViolation("no batch is on its way to the partition");
         }
         OutputLane.Batch batch = lane.batches.remove();
-        for (Output output : batch.outputs) {
+        for (PendingOutput output : batch.outputs) {
             payloads.release(output.blob());
             heapBytes.merge(
                     output.ref().pipeline(),

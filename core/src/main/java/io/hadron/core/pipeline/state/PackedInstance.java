@@ -2,9 +2,9 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
-import io.hadron.core.pipeline.model.FlowSizes;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.InstanceHeapSizes;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.model.TimelineNote;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -33,12 +33,12 @@ public final class PackedInstance {
     private PackedInstance() {}
 
     /** Packs an instance, and returns an estimate of the heap for the packed form. */
-    static int pack(Instance instance) {
+    static int pack(PipelineInstance instance) {
         PackedInstance packer = new PackedInstance();
-        for (Note note : instance.notes) {
+        for (TimelineNote note : instance.notes) {
             boolean shared =
                     note.text().isEmpty()
-                            || note.text().equals(Note.NOT_KEPT)
+                            || note.text().equals(TimelineNote.NOT_KEPT)
                             || (note.stage() >= 0 && note.attempt() == 0);
             if (!shared) {
                 packer.ownTexts.add(note.text());
@@ -49,17 +49,17 @@ public final class PackedInstance {
         for (byte bits : left) {
             packer.out.writeByte(bits);
         }
-        Flow flow = instance.requireFlow();
-        FlowCodec.Writer writer =
-                new FlowCodec.Writer(packer.out, packer::text, packer::blob, true);
+        WorkflowState flow = instance.requireFlow();
+        WorkflowCodec.Writer writer =
+                new WorkflowCodec.Writer(packer.out, packer::text, packer::blob, true);
         writer.mailbox(flow.mailbox);
         writer.progress(instance);
         packer.named.add(packer.out.toBytes());
         flow.packed = packer.named.toArray();
         flow.mailbox = null;
         instance.runs = NO_RUNS;
-        instance.notes = Instance.NO_NOTES;
-        return FlowSizes.EMPTY_PACK + packer.out.size() + 4 * packer.named.size();
+        instance.notes = PipelineInstance.NO_NOTES;
+        return InstanceHeapSizes.EMPTY_PACK + packer.out.size() + 4 * packer.named.size();
     }
 
     private void text(String text) {
@@ -82,12 +82,12 @@ public final class PackedInstance {
         out.writeNumber((long) NAMED + position);
     }
 
-    private void blob(Blob blob) {
+    private void blob(PayloadRef blob) {
         name(blob.span);
-        PipelineRecords.numbers(out, blob.at(), blob.size());
+        PipelineLogCodec.numbers(out, blob.at(), blob.size());
     }
 
-    static void unpack(Instance instance) {
+    static void unpack(PipelineInstance instance) {
         if (instance.runs.length == 0) {
             read(instance);
             instance.requireFlow().packed = null;
@@ -95,13 +95,14 @@ public final class PackedInstance {
     }
 
     /** Returns the instance, or an unpacked copy. */
-    public static Instance readable(Instance instance) {
+    public static PipelineInstance readable(PipelineInstance instance) {
         if (instance.runs.length > 0) {
             return instance;
         }
-        Instance copy =
-                new Instance(instance.offset, instance.graph, instance.keyHash, instance.root);
-        Flow flow = new Flow(instance.requireFlow().keyCheck);
+        PipelineInstance copy =
+                new PipelineInstance(
+                        instance.offset, instance.graph, instance.keyHash, instance.root);
+        WorkflowState flow = new WorkflowState(instance.requireFlow().keyCheck);
         flow.cancelling = instance.requireFlow().cancelling;
         flow.packed = instance.requireFlow().packed;
         flow.wants = instance.requireFlow().wants;
@@ -110,7 +111,7 @@ public final class PackedInstance {
         copy.run = instance.run;
         copy.hops = instance.hops;
         copy.timeMs = instance.timeMs;
-        copy.inLane = instance.inLane;
+        copy.inKeyQueue = instance.inKeyQueue;
         copy.before = instance.before;
         copy.identity = instance.identity;
         copy.phase = instance.phase;
@@ -121,33 +122,33 @@ public final class PackedInstance {
     }
 
     /** Returns the stages that may still run, without unpacking. */
-    public static BitSet stagesLeft(Instance instance) {
+    public static BitSet stagesLeft(PipelineInstance instance) {
         if (instance.runs.length > 0) {
-            return new Outlook(instance).left();
+            return new DerivedStageStates(instance).left();
         }
         byte[] bytes = bytes(instance);
         return BitSet.valueOf(ByteBuffer.wrap(bytes, 1, bytes[0]));
     }
 
     /** Returns the mailbox for reading, without unpacking the runs. */
-    public static @Nullable Mailbox mailbox(Instance instance) {
+    public static @Nullable EventMailbox mailbox(PipelineInstance instance) {
         return instance.runs.length > 0
                 ? instance.requireFlow().mailbox
                 : reader(instance).mailbox();
     }
 
-    private static void read(Instance instance) {
-        FlowCodec.Reader reader = reader(instance);
+    private static void read(PipelineInstance instance) {
+        WorkflowCodec.Reader reader = reader(instance);
         instance.requireFlow().mailbox = reader.mailbox();
         reader.progress(instance);
     }
 
-    private static byte[] bytes(Instance instance) {
+    private static byte[] bytes(PipelineInstance instance) {
         Object[] named = Objects.requireNonNull(instance.requireFlow().packed);
         return (byte[]) named[named.length - 1];
     }
 
-    private static FlowCodec.Reader reader(Instance instance) {
+    private static WorkflowCodec.Reader reader(PipelineInstance instance) {
         Object[] named = Objects.requireNonNull(instance.requireFlow().packed);
         byte[] bytes = bytes(instance);
         ByteReader in = new ByteReader(ByteBuffer.wrap(bytes).position(1 + bytes[0]));
@@ -160,10 +161,10 @@ public final class PackedInstance {
                         default -> named[number - NAMED];
                     };
                 };
-        return new FlowCodec.Reader(
+        return new WorkflowCodec.Reader(
                 in,
                 () -> (String) next.get(),
-                () -> new Blob((PayloadTable.Span) next.get(), in.readInt(), in.readInt()),
+                () -> new PayloadRef((PayloadTable.Span) next.get(), in.readInt(), in.readInt()),
                 true);
     }
 }

@@ -31,14 +31,14 @@ public final class PayloadParts {
     }
 
     /** Returns the log offset of the part that holds a byte of a blob. */
-    public static long offsetOf(Blob blob, int position) {
+    public static long offsetOf(PayloadRef blob, int position) {
         return blob.logOffset() + (blob.at() + position) / BYTES;
     }
 
     /**
      * Returns the bytes of a blob from a position on, as far as the part of that position has them.
      */
-    public static ByteBuffer bytesOf(Blob blob, int position, ByteBuffer part) {
+    public static ByteBuffer bytesOf(PayloadRef blob, int position, ByteBuffer part) {
         int from = (blob.at() + position) % BYTES;
         return part.slice(
                 part.position() + HEAD_BYTES + from,

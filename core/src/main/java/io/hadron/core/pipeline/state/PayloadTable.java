@@ -47,14 +47,14 @@ public final class PayloadTable {
     /**
      * Returns the next payload of the open record. It is not kept unless {@link #hold} is called.
      */
-    Blob next(int size) {
-        Blob blob = new Blob(open, openBytes, size);
+    PayloadRef next(int size) {
+        PayloadRef blob = new PayloadRef(open, openBytes, size);
         openBytes += size;
         parted |= blob.isLarge();
         return blob;
     }
 
-    Blob hold(Blob blob) {
+    PayloadRef hold(PayloadRef blob) {
         if (blob.span.holders++ == 0 && blob.logOffset() >= 0) {
             spans.merge(blob.span, 1, Integer::sum);
         }
@@ -62,7 +62,7 @@ public final class PayloadTable {
         return blob;
     }
 
-    void release(Blob blob) {
+    void release(PayloadRef blob) {
         Invariant.check(
                 blob.span.holders > 0,
                 "a payload of record %d is released twice",

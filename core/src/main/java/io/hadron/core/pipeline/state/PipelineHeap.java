@@ -1,7 +1,7 @@
 package io.hadron.core.pipeline.state;
 
 /** Estimates the heap for the open instances of a pipeline, and for its unplaced outputs. */
-public record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
+public record PipelineHeap(PartitionPipeline pipeline, OutputLanes outputs) {
     /** About the least heap that is reserved for a resident instance. */
     public static final long RESIDENT_BYTES = 320;
 
@@ -29,7 +29,7 @@ public record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
 
     /** After a new revision, plain instances and those of a workflow are open side by side. */
     public long openBytes() {
-        Resting flows = pipeline.resting;
+        InstancePacking flows = pipeline.packing;
         long plain =
                 Math.max(
                         (heldBytes() - flows.openBytes) / 4 * 5,
@@ -46,7 +46,7 @@ public record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
      */
     private long keyBytes() {
         InstanceRows rows = pipeline.instances.rows;
-        KeyLoads keys = rows.counts.keys;
+        KeyLoadSketch keys = rows.counts.keys;
         if (rows.size() > 0 && pipeline.waits.listens()) {
             return keys.peakBytes();
         }
@@ -54,14 +54,14 @@ public record PipelineHeap(Pipeline pipeline, OutputLanes outputs) {
         return Math.min(keys.largestBytes(), resident);
     }
 
-    private long flowBytes(Resting flows) {
+    private long flowBytes(InstancePacking flows) {
         long packed = 0;
         long running = 0;
-        for (Graph graph : pipeline.graphs.values()) {
+        for (RevisionGraph graph : pipeline.graphs.values()) {
             packed = Math.max(packed, graph.sizes.packed());
             running = Math.max(running, graph.sizes.running());
         }
-        // Waiting instances get 3/5 of their final size. The rest fits between the limit of
+        // Waiting instances get 3/5 of their final size. The remainder fits between the limit of
         // backlogs and that of the node.
         long grown = packed * flows.openCount - packed * pipeline.instances.waiting * 2 / 5;
         long mayRun = Math.min(flows.openCount, pipeline.graph().spec().maxParallel());

@@ -23,7 +23,7 @@ import io.hadron.core.pipeline.model.PipelineEntry.Taken;
 import io.hadron.core.pipeline.model.PipelineEntry.Unmatched;
 import io.hadron.core.pipeline.model.PipelineEntry.Upgraded;
 import io.hadron.core.pipeline.model.PipelineEntry.Woken;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.rows.RowStore;
 import io.hadron.core.rows.Rows;
@@ -49,7 +49,7 @@ public final class PipelineState {
 
     private static final int MOST_FORMER_HEADS = 1_000;
 
-    final SortedMap<ObjectId, Pipeline> pipelines = new TreeMap<>();
+    final SortedMap<ObjectId, PartitionPipeline> pipelines = new TreeMap<>();
     public final PayloadTable payloads = new PayloadTable();
     public final OutputLanes outputs = new OutputLanes(payloads);
 
@@ -71,13 +71,14 @@ public final class PipelineState {
     boolean identified;
 
     final Rows rows;
-    public final Shelving shelving = new Shelving(this);
+    public final SpillPolicy spillPolicy = new SpillPolicy(this);
 
     /** See {@code PipelineMachine.weightSinceSnapshot}. It is not stored. */
     long weightSinceSnapshot;
 
     /**
-     * How far deleted pipelines have read, by name, the latest last. See {@link KeyForms#renew}.
+     * How far deleted pipelines have read, by name, the latest last. See {@link
+     * IdempotencyKeyForms#renew}.
      */
     final SequencedMap<String, Long> formerHeads = new LinkedHashMap<>();
 
@@ -88,7 +89,7 @@ public final class PipelineState {
         this.rows = rows;
     }
 
-    public SortedMap<ObjectId, Pipeline> pipelines() {
+    public SortedMap<ObjectId, PartitionPipeline> pipelines() {
         return Collections.unmodifiableSortedMap(pipelines);
     }
 
@@ -155,7 +156,7 @@ public final class PipelineState {
             case PipelineEntry.TimedOut e ->
                     change(e.pipeline(), e.atMs(), p -> p.waits.timedOut(e));
             case PipelineEntry.Unclaimed e ->
-                    require(e.pipeline()).count(Pipeline.Count.UNCLAIMED, 1);
+                    require(e.pipeline()).count(PartitionPipeline.Count.UNCLAIMED, 1);
             case PipelineEntry.ClockSet e ->
                     require(e.pipeline()).waits.wallAheadMs = e.wallAheadMs();
             case PipelineEntry.Reread e -> require(e.pipeline()).input.rereadFrom = -1;
@@ -178,10 +179,10 @@ public final class PipelineState {
         }
     }
 
-    /** Applies a record that {@link OpenRecord#seal} has written. */
+    /** Applies a record that {@link OpenLogRecord#seal} has written. */
     public void replay(ByteBuffer record, long logOffset) {
-        PipelineRecords.entries(record).forEach(this::apply);
-        int payloadBytes = PipelineRecords.payloads(record).remaining();
+        PipelineLogCodec.entries(record).forEach(this::apply);
+        int payloadBytes = PipelineLogCodec.payloads(record).remaining();
         Invariant.check(
                 payloads.openBytes() == payloadBytes,
                 "entries name %d bytes of payloads, the record has %d",
@@ -200,19 +201,19 @@ public final class PipelineState {
     /** Spills resting instances if that is due, and returns the stored state in parts. */
     public List<byte[]> snapshot(Runnable onChunk) {
         weightSinceSnapshot = 0;
-        shelving.run(onChunk);
-        return SnapshotWriter.encode(this, onChunk);
+        spillPolicy.run(onChunk);
+        return PipelineSnapshotWriter.encode(this, onChunk);
     }
 
     public static List<byte[]> flatten(ByteBuffer snapshot, RowStore rows) {
-        PipelineState whole = SnapshotReader.decode(snapshot, new Rows(rows), _ -> {});
-        whole.pipelines.values().forEach(pipeline -> pipeline.shelf.fetchAll());
-        return SnapshotWriter.encode(whole, () -> {});
+        PipelineState whole = PipelineSnapshotReader.decode(snapshot, new Rows(rows), _ -> {});
+        whole.pipelines.values().forEach(pipeline -> pipeline.spiller.fetchAll());
+        return PipelineSnapshotWriter.encode(whole, () -> {});
     }
 
     public long takeDecoded() {
         long count = 0;
-        for (Pipeline pipeline : pipelines.values()) {
+        for (PartitionPipeline pipeline : pipelines.values()) {
             count += pipeline.instances.rows.decoded;
             pipeline.instances.rows.decoded = 0;
         }
@@ -227,9 +228,9 @@ public final class PipelineState {
         outputs.seal(logOffset);
     }
 
-    private void change(ObjectId id, long atMs, Consumer<Pipeline> change) {
+    private void change(ObjectId id, long atMs, Consumer<PartitionPipeline> change) {
         lastMs = Math.max(lastMs, atMs);
-        Pipeline pipeline = require(id);
+        PartitionPipeline pipeline = require(id);
         boolean behind = pipeline.canAdmit();
         change.accept(pipeline);
         if (!behind) {
@@ -240,21 +241,21 @@ public final class PipelineState {
 
     private void event(EventEntry entry) {
         requireRules(PipelineRules.OUTCOMES, "an entry of events");
-        Consumer<Pipeline> apply = pipeline -> pipeline.strays.apply(entry);
+        Consumer<PartitionPipeline> apply = pipeline -> pipeline.strays.apply(entry);
         if (entry instanceof EventEntry.Forwarded e) {
             change(e.pipeline(), e.received().atMs(), apply);
         } else {
-            apply.andThen(Pipeline::settle).accept(require(entry.pipeline()));
+            apply.andThen(PartitionPipeline::settle).accept(require(entry.pipeline()));
         }
     }
 
-    private void copied(Pipeline pipeline, CopyEntry entry) {
+    private void copied(PartitionPipeline pipeline, CopyEntry entry) {
         if (pipeline.following == null) {
             Invariant.check(
                     rules.isAtLeast(PipelineRules.OUTCOMES) && pipeline.instances.isEmpty(),
                     "%s is copied over instances",
                     pipeline.name);
-            pipeline.following = new Following(pipeline);
+            pipeline.following = new PipelineMirrorState(pipeline);
             identified = true;
         }
         switch (entry) {
@@ -292,7 +293,7 @@ public final class PipelineState {
 
     private void safeguarded() {
         raiseRules(PipelineRules.DELAYS, PipelineRules.OUTCOMES);
-        for (Pipeline pipeline : pipelines.values()) {
+        for (PartitionPipeline pipeline : pipelines.values()) {
             // Events that were scouted before have no ids and no marks.
             pipeline.waits.lacksIds = pipeline.input.receivedTo > 0;
             pipeline.strays.offers.blurredTo = pipeline.input.receivedTo;
@@ -302,7 +303,7 @@ public final class PipelineState {
     private void rowsBegun() {
         raiseRules(PipelineRules.OUTCOMES, PipelineRules.ROWS);
         pipelines.values().forEach(pipeline -> pipeline.triggerIds.mark());
-        shelving.mark();
+        spillPolicy.mark();
     }
 
     private void raiseRules(PipelineRules from, PipelineRules next) {
@@ -335,15 +336,15 @@ public final class PipelineState {
                     if (rules.routesEvents()) {
                         pipeline.strays.keepTypes();
                     }
-                    pipeline.define(new Graph(entry.revision(), entry.spec()));
+                    pipeline.define(new RevisionGraph(entry.revision(), entry.spec()));
                     pipeline.deadLetter = entry.deadLetter();
                     pipeline.dropUnusedGraphs();
                 });
     }
 
-    private Pipeline created(Defined entry) {
-        Pipeline pipeline =
-                new Pipeline(
+    private PartitionPipeline created(Defined entry) {
+        PartitionPipeline pipeline =
+                new PartitionPipeline(
                         entry.pipeline(), entry.name(), entry.start(), payloads, outputs, rows);
         pipeline.rules = rules;
         Long formerHead = formerHeads.get(entry.name());
@@ -355,12 +356,12 @@ public final class PipelineState {
 
     /** Tells whether the pipeline is unknown, or has only older revisions. */
     public boolean isNewer(ObjectId id, long revision) {
-        Pipeline known = pipelines.get(id);
+        PartitionPipeline known = pipelines.get(id);
         return known == null || known.graph().revision() < revision;
     }
 
     private void removed(Removed entry) {
-        Pipeline pipeline = require(entry.pipeline());
+        PartitionPipeline pipeline = require(entry.pipeline());
         pipeline.releaseAll();
         // A follower has done no work of its own.
         if (identified && pipeline.following == null) {
@@ -375,7 +376,7 @@ public final class PipelineState {
     }
 
     private void pauseChanged(PauseChanged entry) {
-        Pipeline pipeline = require(entry.pipeline());
+        PartitionPipeline pipeline = require(entry.pipeline());
         Invariant.check(
                 pipeline.paused != entry.paused(),
                 "the pause of %s does not change",
@@ -391,7 +392,7 @@ public final class PipelineState {
     }
 
     private void forgotten(Forgotten entry) {
-        Pipeline pipeline = require(entry.pipeline());
+        PartitionPipeline pipeline = require(entry.pipeline());
         int ended = pipeline.instances.history.size();
         requireRules(PipelineRules.DELAYS, "a cut of the history");
         Invariant.check(entry.kept() < ended, "a history of %d is cut to %d", ended, entry.kept());
@@ -399,7 +400,7 @@ public final class PipelineState {
     }
 
     private void restored(PipelineEntry.Restored entry) {
-        Pipeline pipeline = require(entry.pipeline());
+        PartitionPipeline pipeline = require(entry.pipeline());
         requireRules(PipelineRules.DELAYS, "a restore");
         Invariant.check(
                 pipeline.instances.isEmpty(), "%s is restored over instances", pipeline.name);
@@ -407,14 +408,14 @@ public final class PipelineState {
         pipeline.input.undecided.clear();
         pipeline.input.undecided.putAll(entry.progress().unfinished());
         pipeline.keyIds = new TreeMap<>(entry.progress().keyIds());
-        pipeline.counts[Stored.COUNTS.indexOf(Pipeline.Count.LOST)] = entry.lost();
+        pipeline.counts[SnapshotEnums.COUNTS.indexOf(PartitionPipeline.Count.LOST)] = entry.lost();
     }
 
     private void placed(Placed entry) {
         OptionalLong base = entry.baseOffset();
-        List<Output> batch = outputs.placed(entry.target()).outputs;
+        List<PendingOutput> batch = outputs.placed(entry.target()).outputs;
         for (int i = 0; i < batch.size(); i++) {
-            Pipeline pipeline = pipelines.get(batch.get(i).ref().pipeline());
+            PartitionPipeline pipeline = pipelines.get(batch.get(i).ref().pipeline());
             if (pipeline != null) {
                 pipeline.placed(
                         batch.get(i),
@@ -422,12 +423,12 @@ public final class PipelineState {
             }
         }
         if (workflows) {
-            pipelines.values().forEach(pipeline -> pipeline.resting.close());
+            pipelines.values().forEach(pipeline -> pipeline.packing.close());
         }
     }
 
-    public Pipeline require(ObjectId id) {
-        Pipeline pipeline = pipelines.get(id);
+    public PartitionPipeline require(ObjectId id) {
+        PartitionPipeline pipeline = pipelines.get(id);
         if (pipeline == null) {
             throw new InvariantViolation("an entry names the unknown pipeline " + id);
         }

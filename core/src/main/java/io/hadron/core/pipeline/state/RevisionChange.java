@@ -2,7 +2,7 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.Note;
+import io.hadron.core.pipeline.model.TimelineNote;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Moves an unpacked instance to the newest revision. Stages are paired by name. */
-public record RevisionChange(Instance instance, Graph from, Graph to) {
+public record RevisionChange(PipelineInstance instance, RevisionGraph from, RevisionGraph to) {
     /**
      * Returns why the progress of the instance does not fit, without the stages that begin anew; or
      * null.
@@ -98,7 +98,7 @@ public record RevisionChange(Instance instance, Graph from, Graph to) {
     }
 
     /** The runs stay the same objects, so attempts at parallel stages go on. */
-    void apply(Pipeline pipeline) {
+    void apply(PartitionPipeline pipeline) {
         String misfit = misfit(new BitSet());
         Invariant.check(misfit == null, "an instance moves although %s", String.valueOf(misfit));
         pipeline.instances.heapBytes -= instance.heapBytes();
@@ -117,9 +117,9 @@ public record RevisionChange(Instance instance, Graph from, Graph to) {
                 Arrays.stream(instance.notes)
                         .filter(note -> note.stage() < 0 || position(note.stage()) >= 0)
                         .map(this::moved)
-                        .toArray(Note[]::new);
+                        .toArray(TimelineNote[]::new);
         if (instance.flow != null) {
-            for (Mailbox.Mail mail : instance.flow.mail()) {
+            for (EventMailbox.Mail mail : instance.flow.mail()) {
                 mail.matches = movedWaits(mail.matches);
                 mail.takenBy = movedWaits(mail.takenBy);
             }
@@ -127,11 +127,11 @@ public record RevisionChange(Instance instance, Graph from, Graph to) {
             for (StageRun run : instance.tasks()) {
                 pipeline.queue(run).plainRuns -= StageQueue.plainRuns(run);
             }
-            instance.flow = new Flow(0);
-            pipeline.resting.open(instance);
+            instance.flow = new WorkflowState(0);
+            pipeline.packing.open(instance);
         }
         pipeline.instances.heapBytes += instance.heapBytes();
-        pipeline.setbacks.outputs().renumber(pipeline.id, instance.offset, this::position);
+        pipeline.failures.outputs().renumber(pipeline.id, instance.offset, this::position);
         to.users++;
         from.users--;
         pipeline.dropUnusedGraphs();
@@ -149,10 +149,10 @@ public record RevisionChange(Instance instance, Graph from, Graph to) {
         }
     }
 
-    private Note moved(Note note) {
+    private TimelineNote moved(TimelineNote note) {
         return note.stage() < 0
                 ? note
-                : new Note(
+                : new TimelineNote(
                         note.atMs(),
                         note.kind(),
                         position(note.stage()),
@@ -178,7 +178,7 @@ public record RevisionChange(Instance instance, Graph from, Graph to) {
         return moved;
     }
 
-    private static List<String> types(Graph graph, int stage) {
+    private static List<String> types(RevisionGraph graph, int stage) {
         return Objects.requireNonNull(graph.stage(stage).await()).types();
     }
 }

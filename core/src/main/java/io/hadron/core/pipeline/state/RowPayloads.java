@@ -3,7 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.rows.RowKey;
 import io.hadron.core.rows.RowTable;
 import io.hadron.core.rows.Rows;
@@ -29,18 +29,18 @@ public final class RowPayloads {
         this.payloads = payloads;
     }
 
-    static Consumer<Blob> writer(ByteWriter out) {
+    static Consumer<PayloadRef> writer(ByteWriter out) {
         return blob ->
-                PipelineRecords.numbers(
+                PipelineLogCodec.numbers(
                         out, blob.logOffset(), blob.span.position, blob.at(), blob.size());
     }
 
     /** Reads the blobs of one row. They are not held. */
-    static Supplier<Blob> reader(ByteReader in) {
+    static Supplier<PayloadRef> reader(ByteReader in) {
         Map<Long, PayloadTable.Span> spans = new TreeMap<>();
         return () -> {
             PayloadTable.Span span = PayloadTable.Span.sealed(in.readNumber(), in.readNumber());
-            return new Blob(
+            return new PayloadRef(
                     spans.computeIfAbsent(span.logOffset, _ -> span), in.readInt(), in.readInt());
         };
     }
@@ -55,10 +55,10 @@ public final class RowPayloads {
     }
 
     /** Takes over the holds on the blobs of a new row. */
-    void add(long offset, List<Blob> blobs) {
+    void add(long offset, List<PayloadRef> blobs) {
         if (!blobs.isEmpty()) {
             oldest.insert(key(offset, blobs), RowTable.NO_VALUE);
-            for (Blob blob : blobs) {
+            for (PayloadRef blob : blobs) {
                 payloads.release(blob);
                 bytes += blob.size();
             }
@@ -67,18 +67,18 @@ public final class RowPayloads {
     }
 
     /** Gives the holds back to the heap. */
-    void remove(long offset, List<Blob> blobs) {
+    void remove(long offset, List<PayloadRef> blobs) {
         if (!blobs.isEmpty()) {
             oldest.delete(key(offset, blobs));
-            for (Blob blob : blobs) {
+            for (PayloadRef blob : blobs) {
                 bytes -= payloads.hold(blob).size();
             }
             register();
         }
     }
 
-    private static RowKey key(long offset, List<Blob> blobs) {
-        Blob first = Collections.min(blobs, Comparator.comparingLong(Blob::logOffset));
+    private static RowKey key(long offset, List<PayloadRef> blobs) {
+        PayloadRef first = Collections.min(blobs, Comparator.comparingLong(PayloadRef::logOffset));
         Invariant.check(first.logOffset() >= 0, "row %d has a payload that is not logged", offset);
         return new RowKey(first.logOffset(), first.span.position, offset);
     }

@@ -1,6 +1,6 @@
 package io.hadron.core.pipeline.state;
 
-import io.hadron.core.pipeline.model.Mark;
+import io.hadron.core.pipeline.model.StageRunFlag;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.NavigableSet;
@@ -92,7 +92,9 @@ public final class StageQueue {
 
     /** Leaves out the level, which may rise while a run is counted. */
     private static boolean isParkedUncertain(StageRun run) {
-        return run.state == StageRun.State.PARKED && run.attempts > 0 && !run.is(Mark.REJECTED);
+        return run.state == StageRun.State.PARKED
+                && run.attempts > 0
+                && !run.is(StageRunFlag.REJECTED);
     }
 
     static int plainRuns(StageRun run) {

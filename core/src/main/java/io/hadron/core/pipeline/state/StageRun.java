@@ -2,10 +2,10 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.EventIdentity;
-import io.hadron.core.pipeline.model.Mark;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.StageRunFlag;
+import io.hadron.core.pipeline.model.TimelineNote;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A stage of an instance, or one of its items, from the moment when it is ready. */
-public sealed class StageRun permits EachRun {
+public sealed class StageRun permits FanOutStageRun {
     public enum State {
         READY,
         TAKEN,
@@ -26,7 +26,7 @@ public sealed class StageRun permits EachRun {
         /** Given up, and left to the stages with {@code onFailure}. */
         FAILED,
         STOPPED,
-        /** Only derived, by {@link Outlook}. */
+        /** Only derived, by {@link DerivedStageStates}. */
         SKIPPED;
 
         public boolean isEnded() {
@@ -40,7 +40,7 @@ public sealed class StageRun permits EachRun {
 
     private static final Result[] NO_RESULTS = {};
 
-    public final Instance instance;
+    public final PipelineInstance instance;
     int stage;
     short item = PipelineEntry.Ref.NO_ITEM;
 
@@ -50,7 +50,7 @@ public sealed class StageRun permits EachRun {
     State state = State.READY;
     int attempts;
 
-    /** The bits of {@link Mark}. */
+    /** The bits of {@link StageRunFlag}. */
     char marks;
 
     /** See {@link PipelineEntry.Extended}. */
@@ -97,7 +97,7 @@ public sealed class StageRun permits EachRun {
         int output;
         int partition;
         long offset = ON_ITS_WAY;
-        @Nullable Blob kept;
+        @Nullable PayloadRef kept;
 
         public int output() {
             return output;
@@ -111,12 +111,12 @@ public sealed class StageRun permits EachRun {
             return offset;
         }
 
-        public @Nullable Blob kept() {
+        public @Nullable PayloadRef kept() {
             return kept;
         }
     }
 
-    StageRun(Instance instance, int stage, long sinceMs) {
+    StageRun(PipelineInstance instance, int stage, long sinceMs) {
         this.instance = instance;
         this.stage = stage;
         this.sinceMs = sinceMs;
@@ -184,11 +184,11 @@ public sealed class StageRun permits EachRun {
         return attempts < spec().maxAttempts() && (!instance.cancels(stage) || needsOutcome());
     }
 
-    public boolean is(Mark mark) {
+    public boolean is(StageRunFlag mark) {
         return (marks & mark.bit) != 0;
     }
 
-    void set(Mark mark, boolean on) {
+    void set(StageRunFlag mark, boolean on) {
         marks = (char) (on ? marks | mark.bit : marks & ~mark.bit);
     }
 
@@ -196,13 +196,13 @@ public sealed class StageRun permits EachRun {
     public boolean isUncertain() {
         return instance.graph.rules.tracksUnknownOutcomes()
                 && state != State.DONE
-                && !is(Mark.REJECTED)
-                && (attempts > 0 || is(Mark.TRIED) || mayBeAtWorker());
+                && !is(StageRunFlag.REJECTED)
+                && (attempts > 0 || is(StageRunFlag.TRIED) || mayBeAtWorker());
     }
 
     /** Tells whether a worker may run an attempt that is not counted. */
     public boolean mayBeAtWorker() {
-        return is(Mark.LENT) || is(Mark.INTERRUPTED);
+        return is(StageRunFlag.LENT) || is(StageRunFlag.INTERRUPTED);
     }
 
     /** Tells whether a cancellation must learn if the run had its effect. */
@@ -218,12 +218,14 @@ public sealed class StageRun permits EachRun {
 
     /** Returns the marks that outlast a retry. */
     char lastingMarks() {
-        return (char) ((isUncertain() ? Mark.TRIED.bit : 0) | (marks & Mark.WITHHELD.bit));
+        return (char)
+                ((isUncertain() ? StageRunFlag.TRIED.bit : 0)
+                        | (marks & StageRunFlag.WITHHELD.bit));
     }
 
     /** Tells whether the run is still part of a running instance. */
     public boolean isCurrent() {
-        return instance.phase == Phase.RUNNING
+        return instance.phase == InstancePhase.RUNNING
                 && stage < instance.runs.length
                 && equals(instance.task(stage, item));
     }
@@ -265,15 +267,15 @@ public sealed class StageRun permits EachRun {
     }
 
     /** Returns the line for the end of the attempt. */
-    Note ended(Note.Kind kind, long atMs, long tookMs, String text) {
-        return new Note(atMs, kind, stage, attempts, tookMs, worker, text, item);
+    TimelineNote ended(TimelineNote.Kind kind, long atMs, long tookMs, String text) {
+        return new TimelineNote(atMs, kind, stage, attempts, tookMs, worker, text, item);
     }
 
-    Note note(Note.Kind kind, long atMs, String text) {
-        return new Note(atMs, kind, stage, attempts, 0, "", text, item);
+    TimelineNote note(TimelineNote.Kind kind, long atMs, String text) {
+        return new TimelineNote(atMs, kind, stage, attempts, 0, "", text, item);
     }
 
-    void replaceBlobs(UnaryOperator<Blob> replacement) {
+    void replaceBlobs(UnaryOperator<PayloadRef> replacement) {
         for (Result result : results()) {
             if (result.kept != null) {
                 result.kept = replacement.apply(result.kept);
@@ -282,7 +284,7 @@ public sealed class StageRun permits EachRun {
     }
 
     /** Returns the id of a record that this task makes, or null. Part of the stored format. */
-    @Nullable UUID recordId(Pipeline pipeline, String record) {
+    @Nullable UUID recordId(PartitionPipeline pipeline, String record) {
         EventIdentity event = instance.identity;
         if (event == null) {
             long salt = pipeline.keyForms.salt();

@@ -3,7 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.CopyItem;
-import io.hadron.core.pipeline.model.Lists;
+import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.rows.RowKey;
 import io.hadron.core.rows.RowTable;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ final class StagedInstances {
     private final RowTable table;
     private final RowPayloads payloads;
 
-    StagedInstances(Pipeline pipeline) {
+    StagedInstances(PartitionPipeline pipeline) {
         table = pipeline.rows.queue();
         payloads = new RowPayloads(pipeline.rows, pipeline.payloads);
     }
@@ -31,32 +31,32 @@ final class StagedInstances {
         return isEmpty() ? Long.MAX_VALUE : table.first().offset();
     }
 
-    @Nullable CopyRow get(long offset) {
+    @Nullable PortableRow get(long offset) {
         byte[] bytes = table.get(RowKey.of(offset));
         return bytes == null ? null : decode(bytes);
     }
 
     /** Stores an instance that is absent, and takes over its payloads. */
-    void put(long offset, CopyRow row) {
+    void put(long offset, PortableRow row) {
         ByteWriter out = new ByteWriter();
         CopyItem.writeBytes(out, row.bytes());
-        Lists.write(out, row.blobs, RowPayloads.writer(out));
+        ListCodec.write(out, row.blobs, RowPayloads.writer(out));
         table.insert(RowKey.of(offset), out.toBytes());
         payloads.add(offset, row.blobs);
     }
 
     /** Undoes {@link #put}. */
-    CopyRow take(long offset) {
-        CopyRow row = decode(table.require(RowKey.of(offset)));
+    PortableRow take(long offset) {
+        PortableRow row = decode(table.require(RowKey.of(offset)));
         table.delete(RowKey.of(offset));
         payloads.remove(offset, row.blobs);
         return row;
     }
 
-    private static CopyRow decode(byte[] bytes) {
+    private static PortableRow decode(byte[] bytes) {
         ByteReader in = new ByteReader(ByteBuffer.wrap(bytes));
-        CopyRow row = new CopyRow(CopyItem.readBytes(in));
-        row.blobs.addAll(Lists.read(in, RowPayloads.reader(in)));
+        PortableRow row = new PortableRow(CopyItem.readBytes(in));
+        row.blobs.addAll(ListCodec.read(in, RowPayloads.reader(in)));
         return row;
     }
 

@@ -3,12 +3,12 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Reading;
 import io.hadron.core.pipeline.model.PipelineEntry.Started;
 import io.hadron.core.pipeline.model.PipelineEntry.Woken;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.TimelineNote;
 
 /** Applies the entries that start instances and end their delays. */
 final class StartApplier {
@@ -18,7 +18,7 @@ final class StartApplier {
         this.payloads = payloads;
     }
 
-    void started(Pipeline pipeline, Started entry) {
+    void started(PartitionPipeline pipeline, Started entry) {
         Invariant.check(
                 entry.reading() == Reading.READ || entry.events().isEmpty(),
                 "events at offset %d, which was not read",
@@ -39,29 +39,29 @@ final class StartApplier {
                             && (repeated
                                     || pipeline.input.isDuplicate(event.offset())
                                     || pipeline.keys.isOpen(event.keyHash(), event.keyCheck()))) {
-                        Blob _ = payloads.next(event.size());
-                        pipeline.count(Pipeline.Count.DUPLICATES, 1);
+                        PayloadRef _ = payloads.next(event.size());
+                        pipeline.count(PartitionPipeline.Count.DUPLICATES, 1);
                     } else {
                         start(pipeline, event, entry.atMs());
                     }
                 }
             }
             case UNDECIDED -> pipeline.input.undecided.put(entry.from(), entry.to());
-            case LOST -> pipeline.count(Pipeline.Count.LOST, entry.to() - entry.from());
+            case LOST -> pipeline.count(PartitionPipeline.Count.LOST, entry.to() - entry.from());
         }
         pipeline.input.forgetPassedDuplicates();
     }
 
-    private static boolean isRepeated(Pipeline pipeline, InputEvent event, long atMs) {
+    private static boolean isRepeated(PartitionPipeline pipeline, InputEvent event, long atMs) {
         PipelineSpec spec = pipeline.graph().spec();
         return spec.unique()
                 && !pipeline.triggerIds.add(
                         event, atMs, spec.events().dedupeOrDefault().toMillis());
     }
 
-    private void start(Pipeline pipeline, InputEvent event, long atMs) {
-        Instance instance =
-                new Instance(
+    private void start(PartitionPipeline pipeline, InputEvent event, long atMs) {
+        PipelineInstance instance =
+                new PipelineInstance(
                         event.offset(),
                         pipeline.graph(),
                         event.keyHash(),
@@ -71,19 +71,19 @@ final class StartApplier {
         instance.hops = (short) event.hops();
         instance.truncated = event.truncated();
         instance.timeMs = event.dueMs();
-        instance.phase = Phase.PARKED;
+        instance.phase = InstancePhase.PARKED;
         instance.graph.users++;
-        instance.flow = instance.graph.flow.isWorkflow ? new Flow(event.keyCheck()) : null;
+        instance.flow = instance.graph.flow.isWorkflow ? new WorkflowState(event.keyCheck()) : null;
         pipeline.instances.add(instance);
         pipeline.keys.add(instance);
-        pipeline.resting.open(instance);
+        pipeline.packing.open(instance);
         if (!pipeline.rules.delayedEventsFreeTheirKey() || event.dueMs() == 0) {
-            pipeline.instances.joinLane(instance);
+            pipeline.instances.joinKeyQueue(instance);
         }
-        pipeline.count(Pipeline.Count.STARTED, 1);
+        pipeline.count(PartitionPipeline.Count.STARTED, 1);
         // Neither case goes to the dead letters: a ring of pipelines could lead the letter back.
         if (event.truncated()) {
-            parkAtStart(pipeline, instance, Note.EVENT_NOT_KEPT);
+            parkAtStart(pipeline, instance, TimelineNote.EVENT_NOT_KEPT);
         } else if (event.hops() >= PipelineLimits.HOPS) {
             parkAtStart(
                     pipeline,
@@ -96,7 +96,8 @@ final class StartApplier {
         }
     }
 
-    private static void parkAtStart(Pipeline pipeline, Instance instance, String reason) {
+    private static void parkAtStart(
+            PartitionPipeline pipeline, PipelineInstance instance, String reason) {
         for (int stage = 0; stage < instance.runs.length; stage++) {
             if (instance.canBegin(stage)) {
                 StageRun run = new StageRun(instance, stage, instance.startedMs);
@@ -106,7 +107,7 @@ final class StartApplier {
         }
     }
 
-    void woken(Pipeline pipeline, Woken entry) {
+    void woken(PartitionPipeline pipeline, Woken entry) {
         InstanceTable instances = pipeline.instances;
         Invariant.check(
                 instances.nextWakeMs() <= entry.dueMs(), "no delay ends by %d", entry.dueMs());

@@ -4,8 +4,8 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.CopyItem;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Lists;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.ListCodec;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -27,16 +27,16 @@ public final class TriggerIds {
     private static final int SEGMENT_BYTES = 64;
 
     /** The last one is open: it may grow, and has no row. */
-    private final Deque<IdSegment> segments = new ArrayDeque<>();
+    private final Deque<TriggerIdSegment> segments = new ArrayDeque<>();
 
     /** The first segments of an unfinished round of a copy. Each has a row. */
-    private final List<IdSegment> staged = new ArrayList<>(0);
+    private final List<TriggerIdSegment> staged = new ArrayList<>(0);
 
-    private final IdShelf shelf;
+    private final TriggerIdStore store;
     private long evictedMs;
 
     TriggerIds(Rows rows) {
-        this.shelf = new IdShelf(rows);
+        this.store = new TriggerIdStore(rows);
     }
 
     /**
@@ -50,41 +50,41 @@ public final class TriggerIds {
         if (has(trigger.id(), trigger.keyCheck())) {
             return false;
         }
-        IdSegment last = segments.peekLast();
+        TriggerIdSegment last = segments.peekLast();
         if (last == null
-                || last.size == IdSegment.MOST_IDS
+                || last.size == TriggerIdSegment.MOST_IDS
                 || atMs - last.firstMs > dedupeMs / SEGMENTS) {
-            last = new IdSegment(atMs);
+            last = new TriggerIdSegment(atMs);
             append(last);
         }
         if (trigger.keyHash() != InputEvent.NO_KEY) {
             last.noteKey(trigger.keyHash());
         }
-        shelf.insert(last, trigger.id() ^ trigger.keyCheck());
+        store.insert(last, trigger.id() ^ trigger.keyCheck());
         last.lastMs = atMs;
         return true;
     }
 
-    private void append(IdSegment segment) {
+    private void append(TriggerIdSegment segment) {
         segments.add(segment);
-        shelf.add(segment);
+        store.add(segment);
     }
 
     /** See {@code PipelineEntry.IdsClosed}. */
     void closeNewest() {
-        append(new IdSegment(segments.getLast().lastMs));
+        append(new TriggerIdSegment(segments.getLast().lastMs));
     }
 
     /** See {@code PipelineEntry.IdsForgotten}. */
     void forgetOldest(boolean early) {
-        IdSegment oldest = segments.remove();
-        shelf.remove(oldest);
+        TriggerIdSegment oldest = segments.remove();
+        store.remove(oldest);
         evictedMs = early ? oldest.lastMs : evictedMs;
     }
 
     /** Reads the disk if ids have left the heap. */
     public boolean has(long id, long keyCheck) {
-        return shelf.has(id ^ keyCheck);
+        return store.has(id ^ keyCheck);
     }
 
     /** Tells whether publishers choose another partition for the key of a remembered trigger. */
@@ -107,79 +107,79 @@ public final class TriggerIds {
     }
 
     public long heapBytes() {
-        return shelf.heapBytes() + (long) SEGMENT_BYTES * (segments.size() + staged.size());
+        return store.heapBytes() + (long) SEGMENT_BYTES * (segments.size() + staged.size());
     }
 
     /** Returns the heap for the open segment, which no checkpoint can free. */
     public long openBytes() {
-        return isEmpty() ? 0 : IdShelf.ID_BYTES * segments.getLast().size;
+        return isEmpty() ? 0 : TriggerIdStore.ID_BYTES * segments.getLast().size;
     }
 
     /** Tells whether ids have begun to leave the heap, so that further ones take disk. */
     public boolean exceedHeap() {
-        return shelf.hasIndex();
+        return store.hasIndex();
     }
 
     public void write(ByteWriter out) {
         out.writeNumber(evictedMs);
-        Lists.write(out, segments, segment -> segment.write(out));
+        ListCodec.write(out, segments, segment -> segment.write(out));
     }
 
     void read(ByteReader in) {
         evictedMs = in.readNumber();
-        Lists.each(in, () -> append(IdSegment.read(in)));
+        ListCodec.each(in, () -> append(TriggerIdSegment.read(in)));
     }
 
     // ------------------------------------------------------------------ rows
 
     /** Estimates the changed rows that would bring the ids within their part of the heap. */
     long dueBytes() {
-        return shelf.dueBytes(segments.peekLast());
+        return store.dueBytes(segments.peekLast());
     }
 
     /** Returns the part of {@link #dueBytes} that ids have caused since the {@link #mark}. */
     long grownBytes() {
-        return shelf.grownBytes(segments.peekLast());
+        return store.grownBytes(segments.peekLast());
     }
 
     void mark() {
-        shelf.mark();
+        store.mark();
     }
 
     boolean mayRead() {
-        return shelf.mayRead(segments.peekLast());
+        return store.mayRead(segments.peekLast());
     }
 
-    void shelve() {
-        shelf.shelve(segments.peekLast());
+    void spill() {
+        store.spill(segments.peekLast());
     }
 
-    void unshelve() {
-        segments.forEach(shelf::fetch);
-        staged.forEach(shelf::fetch);
-        shelf.drop();
+    void loadSpilled() {
+        segments.forEach(store::fetch);
+        staged.forEach(store::fetch);
+        store.drop();
     }
 
     /** Deletes the rows of a deleted pipeline. */
     void drop() {
-        shelf.drop();
+        store.drop();
     }
 
     public void writeWithRows(ByteWriter out) {
         out.writeNumber(evictedMs);
-        shelf.write(out);
-        Lists.write(out, segments, segment -> shelf.writeSegment(out, segment));
-        if (shelf.hasRows()) {
-            Lists.write(out, staged, segment -> shelf.writeSegment(out, segment));
+        store.write(out);
+        ListCodec.write(out, segments, segment -> store.writeSegment(out, segment));
+        if (store.hasRows()) {
+            ListCodec.write(out, staged, segment -> store.writeSegment(out, segment));
         }
     }
 
     void readWithRows(ByteReader in) {
         evictedMs = in.readNumber();
-        shelf.read(in);
-        Lists.each(in, () -> append(shelf.readSegment(in)));
-        if (shelf.hasRows()) {
-            Lists.each(in, () -> stage(shelf.readSegment(in)));
+        store.read(in);
+        ListCodec.each(in, () -> append(store.readSegment(in)));
+        if (store.hasRows()) {
+            ListCodec.each(in, () -> stage(store.readSegment(in)));
         }
         mark();
     }
@@ -188,9 +188,9 @@ public final class TriggerIds {
 
     /** The segments that a copy has. */
     public static final class Sent {
-        private List<IdSegment> segments = List.of();
+        private List<TriggerIdSegment> segments = List.of();
         private int lastSize;
-        private final Deque<IdSegment> unread = new ArrayDeque<>();
+        private final Deque<TriggerIdSegment> unread = new ArrayDeque<>();
 
         /** Gives up the segments whose writers have not run. */
         public void close() {
@@ -202,7 +202,7 @@ public final class TriggerIds {
     /** The range of its segments that a copy keeps. Those of the round follow them. */
     public record Kept(int from, int count, long evictedMs) {
         public void write(ByteWriter out) {
-            PipelineRecords.numbers(out, from, count, evictedMs);
+            PipelineLogCodec.numbers(out, from, count, evictedMs);
         }
 
         public static Kept read(ByteReader in) {
@@ -220,24 +220,24 @@ public final class TriggerIds {
      * if its segment is forgotten by then.
      */
     public Kept export(Sent sent, Consumer<Consumer<ByteWriter>> lacking) {
-        List<IdSegment> old = sent.segments;
+        List<TriggerIdSegment> old = sent.segments;
         if (!old.isEmpty() && old.getLast().size != sent.lastSize) {
             old = old.subList(0, old.size() - 1);
         }
-        List<IdSegment> now = List.copyOf(segments);
+        List<TriggerIdSegment> now = List.copyOf(segments);
         int from = now.isEmpty() ? 0 : Math.max(0, old.indexOf(now.getFirst()));
         int kept = 0;
         while (kept < Math.min(now.size(), old.size() - from)
                 && now.get(kept).equals(old.get(from + kept))) {
             kept++;
         }
-        for (IdSegment segment : now.subList(kept, now.size())) {
+        for (TriggerIdSegment segment : now.subList(kept, now.size())) {
             // Only the last segment still changes.
-            IdSegment fixed = segment.equals(now.getLast()) ? segment.copy() : segment;
+            TriggerIdSegment fixed = segment.equals(now.getLast()) ? segment.copy() : segment;
             fixed.readers++;
             sent.unread.add(fixed);
             lacking.accept(out -> {
-                shelf.readable(fixed).write(out);
+                store.readable(fixed).write(out);
                 sent.unread.remove(fixed);
                 fixed.readers--;
             });
@@ -248,40 +248,40 @@ public final class TriggerIds {
     }
 
     /** Takes a segment of an unfinished round, so that it can leave the heap. */
-    void stage(IdSegment segment) {
+    void stage(TriggerIdSegment segment) {
         segment.staged = true;
         staged.add(segment);
-        shelf.add(segment);
-        shelf.store(segment);
+        store.add(segment);
+        store.store(segment);
     }
 
     /** Undoes {@link #stage}. */
     List<ByteBuffer> takeStaged() {
         List<ByteBuffer> all =
-                staged.stream().map(each -> CopyItem.encode(shelf.readable(each)::write)).toList();
+                staged.stream().map(each -> CopyItem.encode(store.readable(each)::write)).toList();
         dropStaged();
         return all;
     }
 
     void dropStaged() {
-        staged.forEach(shelf::remove);
+        staged.forEach(store::remove);
         staged.clear();
     }
 
-    /** Ends a round. The kept segments are followed by the staged ones, and then by the rest. */
-    void endRound(Kept kept, List<IdSegment> rest) {
+    /** Ends a round. The kept segments are followed by the staged ones, and then by the others. */
+    void endRound(Kept kept, List<TriggerIdSegment> others) {
         for (int i = 0; i < kept.from && !isEmpty(); i++) {
-            shelf.remove(segments.removeFirst());
+            store.remove(segments.removeFirst());
         }
         while (segments.size() > kept.count) {
-            shelf.remove(segments.removeLast());
+            store.remove(segments.removeLast());
         }
         staged.forEach(segment -> segment.staged = false);
         segments.addAll(staged);
         staged.clear();
-        rest.forEach(this::append);
+        others.forEach(this::append);
         if (!isEmpty()) {
-            shelf.fetch(segments.getLast());
+            store.fetch(segments.getLast());
         }
         evictedMs = kept.evictedMs;
     }

@@ -1,13 +1,13 @@
 package io.hadron.core.pipeline.view;
 
-import io.hadron.core.pipeline.model.Phase;
-import io.hadron.core.pipeline.state.Instance;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.state.InstanceOffsets;
+import io.hadron.core.pipeline.state.InstanceRowCounts;
 import io.hadron.core.pipeline.state.InstanceTable;
-import io.hadron.core.pipeline.state.Pipeline;
-import io.hadron.core.pipeline.state.RowCounts;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PipelineInstance;
+import io.hadron.core.pipeline.state.SnapshotEnums;
 import io.hadron.core.pipeline.state.StageQueue;
-import io.hadron.core.pipeline.state.Stored;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -31,7 +31,7 @@ public record InstanceFinder(boolean parkedOnly, OptionalLong keyHash, String ph
         if (!mayBeRow(view.pipeline)) {
             return parkedOnly
                     ? parked(table, from, down)
-                    : rest(table.resident().navigableKeySet(), from, down);
+                    : onward(table.resident().navigableKeySet(), from, down);
         }
         if (keyHash.isPresent()) {
             List<Long> ofKey = view.offsetsOfKey(keyHash.getAsLong(), MOST_OF_KEY);
@@ -39,15 +39,15 @@ public record InstanceFinder(boolean parkedOnly, OptionalLong keyHash, String ph
                 NavigableSet<Long> found = new TreeSet<>(ofKey);
                 InstanceOffsets parked = new InstanceOffsets(table, true);
                 found.removeIf(offset -> parkedOnly && parked.ceiling(offset, offset + 1) < 0);
-                return rest(found, from, down);
+                return onward(found, from, down);
             }
         }
         InstanceOffsets all = new InstanceOffsets(table, parkedOnly);
         return (down ? all.down(from) : all.up(from, Long.MAX_VALUE)).iterator();
     }
 
-    private boolean mayBeRow(Pipeline pipeline) {
-        RowCounts rows = pipeline.instances.rows.counts;
+    private boolean mayBeRow(PartitionPipeline pipeline) {
+        InstanceRowCounts rows = pipeline.instances.rows.counts;
         StageQueue queue = pipeline.stages().get(stage);
         // A resting instance is at a stage only if that waits or is parked, or if the instance is
         // in line to run it again.
@@ -57,12 +57,12 @@ public record InstanceFinder(boolean parkedOnly, OptionalLong keyHash, String ph
                                 && (queue.parked() > 0
                                         || (!parkedOnly
                                                 && queue.awaiting()
-                                                                + rows.in(Phase.QUEUED)
-                                                                + rows.in(Phase.BEHIND_KEY)
-                                                                + rows.in(Phase.DELAYED)
+                                                                + rows.in(InstancePhase.QUEUED)
+                                                                + rows.in(InstancePhase.BEHIND_KEY)
+                                                                + rows.in(InstancePhase.DELAYED)
                                                         > 0)));
         return atStage
-                && Stored.PHASES.stream()
+                && SnapshotEnums.PHASES.stream()
                         .anyMatch(each ->
                                 rows.in(each) > 0
                                         && (phase.isEmpty() || phase.equals(each.name())));
@@ -70,24 +70,24 @@ public record InstanceFinder(boolean parkedOnly, OptionalLong keyHash, String ph
 
     private static Iterator<Long> parked(InstanceTable table, long from, boolean down) {
         var first = down ? table.resident().floorEntry(from) : table.resident().ceilingEntry(from);
-        Iterator<Instance> rest =
+        Iterator<PipelineInstance> onward =
                 first == null
-                        ? List.<Instance>of().iterator()
-                        : rest(table.parked(), first.getValue(), down);
+                        ? List.<PipelineInstance>of().iterator()
+                        : onward(table.parked(), first.getValue(), down);
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
-                return rest.hasNext();
+                return onward.hasNext();
             }
 
             @Override
             public Long next() {
-                return rest.next().offset;
+                return onward.next().offset;
             }
         };
     }
 
-    private static <T> Iterator<T> rest(NavigableSet<T> all, T from, boolean down) {
+    private static <T> Iterator<T> onward(NavigableSet<T> all, T from, boolean down) {
         return (down ? all.descendingSet() : all).tailSet(from).iterator();
     }
 }

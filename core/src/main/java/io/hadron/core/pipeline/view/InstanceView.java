@@ -1,14 +1,14 @@
 package io.hadron.core.pipeline.view;
 
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
-import io.hadron.core.pipeline.state.Blob;
-import io.hadron.core.pipeline.state.Graph;
-import io.hadron.core.pipeline.state.Instance;
-import io.hadron.core.pipeline.state.Mailbox;
-import io.hadron.core.pipeline.state.Outlook;
+import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.DerivedStageStates;
+import io.hadron.core.pipeline.state.EventMailbox;
 import io.hadron.core.pipeline.state.PackedInstance;
+import io.hadron.core.pipeline.state.PayloadRef;
+import io.hadron.core.pipeline.state.PipelineInstance;
+import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageRun;
 import java.util.BitSet;
 import java.util.List;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An instance, for reading. It is valid until the next change. */
 public final class InstanceView {
-    private final Instance instance;
-    private @Nullable Instance unpacked;
+    private final PipelineInstance instance;
+    private @Nullable PipelineInstance unpacked;
 
     /** The state of a stage within an instance. */
     public enum StageState {
@@ -86,9 +86,9 @@ public final class InstanceView {
      *
      * @param kept null = the instance does not keep its bytes
      */
-    public record Value(int partition, long offset, @Nullable Blob kept) {}
+    public record Value(int partition, long offset, @Nullable PayloadRef kept) {}
 
-    InstanceView(Instance instance) {
+    InstanceView(PipelineInstance instance) {
         this.instance = instance;
     }
 
@@ -100,11 +100,11 @@ public final class InstanceView {
         return instance.run();
     }
 
-    public Phase phase() {
+    public InstancePhase phase() {
         return instance.phase();
     }
 
-    public Graph graph() {
+    public RevisionGraph graph() {
         return instance.graph();
     }
 
@@ -112,7 +112,7 @@ public final class InstanceView {
         return instance.keyHash;
     }
 
-    public Blob root() {
+    public PayloadRef root() {
         return instance.root();
     }
 
@@ -143,7 +143,7 @@ public final class InstanceView {
                         : !run.state().isEnded() && !instance.phase().isEnded());
     }
 
-    public List<Note> notes() {
+    public List<TimelineNote> notes() {
         return unpacked().timeline();
     }
 
@@ -153,8 +153,8 @@ public final class InstanceView {
     }
 
     /** Returns the events without a known id, if the instance waits for further ones. */
-    public List<Blob> unidentifiedEvents() {
-        Mailbox mailbox =
+    public List<PayloadRef> unidentifiedEvents() {
+        EventMailbox mailbox =
                 instance.flow() == null || instance.flow().wants() == 0
                         ? null
                         : PackedInstance.mailbox(instance);
@@ -166,7 +166,7 @@ public final class InstanceView {
     }
 
     public List<Stage> stages() {
-        StageViews views = new StageViews(unpacked(), new Outlook(unpacked()));
+        StageViews views = new StageViews(unpacked(), new DerivedStageStates(unpacked()));
         return IntStream.range(0, instance.graph().size()).mapToObj(views::stage).toList();
     }
 
@@ -194,7 +194,7 @@ public final class InstanceView {
         return instance.flow() == null ? 0 : instance.flow().listBytes();
     }
 
-    private Instance unpacked() {
+    private PipelineInstance unpacked() {
         if (unpacked == null) {
             unpacked = PackedInstance.readable(instance);
         }

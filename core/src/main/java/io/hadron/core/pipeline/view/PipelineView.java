@@ -1,23 +1,23 @@
 package io.hadron.core.pipeline.view;
 
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.state.CopyRow;
-import io.hadron.core.pipeline.state.Flow;
-import io.hadron.core.pipeline.state.Graph;
-import io.hadron.core.pipeline.state.Instance;
 import io.hadron.core.pipeline.state.InstanceOffsets;
 import io.hadron.core.pipeline.state.InstanceRows;
 import io.hadron.core.pipeline.state.InstanceTable;
-import io.hadron.core.pipeline.state.Output;
 import io.hadron.core.pipeline.state.OutputLanes;
 import io.hadron.core.pipeline.state.PackedInstance;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.core.pipeline.state.PipelineHeap;
+import io.hadron.core.pipeline.state.PipelineInstance;
+import io.hadron.core.pipeline.state.PortableRow;
+import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageQueue;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.TriggerIds;
+import io.hadron.core.pipeline.state.WorkflowState;
 import io.hadron.core.rows.RowKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,9 +39,9 @@ public final class PipelineView {
 
     private static final int SCANNED = 1_000;
 
-    public final Pipeline pipeline;
+    public final PartitionPipeline pipeline;
     private final OutputLanes outputs;
-    private final WorkerTable crews;
+    private final WorkerTable workerTable;
 
     /**
      * The figures of one stage.
@@ -95,10 +95,10 @@ public final class PipelineView {
      */
     public record CopySummary(long ready, long taken, int unplaced, Set<QualifiedName> streams) {}
 
-    public PipelineView(Pipeline pipeline, OutputLanes outputs, WorkerTable crews) {
+    public PipelineView(PartitionPipeline pipeline, OutputLanes outputs, WorkerTable workerTable) {
         this.pipeline = pipeline;
         this.outputs = outputs;
-        this.crews = crews;
+        this.workerTable = workerTable;
     }
 
     public String name() {
@@ -106,7 +106,7 @@ public final class PipelineView {
     }
 
     /** Returns the newest revision. */
-    public Graph graph() {
+    public RevisionGraph graph() {
         return pipeline.graph();
     }
 
@@ -141,14 +141,14 @@ public final class PipelineView {
     /** Counts the workers that would get a task when a time limit, a delay or a back-off ends. */
     public long expectantWorkers() {
         boolean timed =
-                waits().nextEndMs() != Flow.NEVER
+                waits().nextEndMs() != WorkflowState.NEVER
                         || pipeline.instances.nextWakeMs() != Long.MAX_VALUE
                         || pipeline.instances.running() > 0;
-        return !timed ? 0 : crews.askingWorkers(pipeline);
+        return !timed ? 0 : workerTable.askingWorkers(pipeline);
     }
 
     public CopySummary copySummary() {
-        List<CopyRow> rows = CopyRow.unplaced(pipeline, outputs);
+        List<PortableRow> rows = PortableRow.unplaced(pipeline, outputs);
         long active = 0;
         long taken = 0;
         for (StageQueue queue : pipeline.stages().values()) {
@@ -196,14 +196,14 @@ public final class PipelineView {
     }
 
     /** Returns the key of a stage, or null if the instance is unknown. */
-    public @Nullable StageKey key(long offset, String stage) {
-        Instance instance = pipeline.instances.get(offset);
-        return instance == null ? null : crews.key(pipeline, instance, stage);
+    public @Nullable StageKeyBuilder key(long offset, String stage) {
+        PipelineInstance instance = pipeline.instances.get(offset);
+        return instance == null ? null : workerTable.key(pipeline, instance, stage);
     }
 
     /** Returns a stage whose workers are all too old for the key of its next task, or null. */
     public @Nullable String unservedStage() {
-        return crews.unservedStage(pipeline);
+        return workerTable.unservedStage(pipeline);
     }
 
     /** Returns how many more events may start instances now. */
@@ -256,19 +256,20 @@ public final class PipelineView {
                 table.open(),
                 table.running(),
                 table.parkedCount(),
-                pipeline.counted(Pipeline.Count.STARTED),
-                pipeline.counted(Pipeline.Count.DONE),
-                pipeline.counted(Pipeline.Count.CANCELLED),
-                pipeline.counted(Pipeline.Count.DEAD_LETTERED),
-                pipeline.counted(Pipeline.Count.LOST));
+                pipeline.counted(PartitionPipeline.Count.STARTED),
+                pipeline.counted(PartitionPipeline.Count.DONE),
+                pipeline.counted(PartitionPipeline.Count.CANCELLED),
+                pipeline.counted(PartitionPipeline.Count.DEAD_LETTERED),
+                pipeline.counted(PartitionPipeline.Count.LOST));
     }
 
     public FlowCounts flowCounts() {
         return new FlowCounts(
-                pipeline.instances.waiting() + pipeline.instances.rows.counts.in(Phase.WAITING),
-                pipeline.counted(Pipeline.Count.COMPENSATED),
-                pipeline.counted(Pipeline.Count.DUPLICATES),
-                pipeline.counted(Pipeline.Count.UNCLAIMED));
+                pipeline.instances.waiting()
+                        + pipeline.instances.rows.counts.in(InstancePhase.WAITING),
+                pipeline.counted(PartitionPipeline.Count.COMPENSATED),
+                pipeline.counted(PartitionPipeline.Count.DUPLICATES),
+                pipeline.counted(PartitionPipeline.Count.UNCLAIMED));
     }
 
     /** Tells whether a revision that is in use finds instances by key. */
@@ -276,8 +277,8 @@ public final class PipelineView {
         return pipeline.keys.isKept();
     }
 
-    public StraysView strays() {
-        return new StraysView(pipeline);
+    public StrayEventsView strays() {
+        return new StrayEventsView(pipeline);
     }
 
     public TriggerIds triggerIds() {
@@ -289,7 +290,7 @@ public final class PipelineView {
     }
 
     /** Tells whether a stage stands still because the heap has no room for its lists. */
-    public boolean lacks(ListRoom room) {
+    public boolean lacks(ListHeapBudget room) {
         return pipeline.stages().values().stream()
                 .anyMatch(queue ->
                         !queue.due().isEmpty()
@@ -305,7 +306,7 @@ public final class PipelineView {
     }
 
     public boolean holdsLists() {
-        return pipeline.resting.listBytes() > 0;
+        return pipeline.packing.listBytes() > 0;
     }
 
     /** Returns the number of committed outputs that are not in their streams yet. */
@@ -313,7 +314,7 @@ public final class PipelineView {
         return unplacedOutputs().count();
     }
 
-    private Stream<Output> unplacedOutputs() {
+    private Stream<PendingOutput> unplacedOutputs() {
         return outputs.busy().values().stream()
                 .flatMap(lane -> lane.batches().stream())
                 .flatMap(batch -> batch.outputs().stream())
@@ -339,7 +340,7 @@ public final class PipelineView {
     }
 
     private Stage stage(String name, StageQueue queue) {
-        Stream<StageRun> held = crews.offeredRuns(pipeline.id, name);
+        Stream<StageRun> held = workerTable.offeredRuns(pipeline.id, name);
         // The runs of the oldest events, and those with the longest back-off, became ready first.
         Stream<StageRun> queued =
                 Stream.concat(
@@ -356,14 +357,14 @@ public final class PipelineView {
                 queue.done(),
                 queue.failed(),
                 oldestMs,
-                crews.names(pipeline.id, name),
+                workerTable.names(pipeline.id, name),
                 queue.active() == 0 && isWait(name),
                 queue.awaiting(),
                 queue.skipped());
     }
 
     private boolean isWait(String name) {
-        for (Graph graph : pipeline.graphs().reversed().values()) {
+        for (RevisionGraph graph : pipeline.graphs().reversed().values()) {
             int index = graph.spec().stageIndex(name);
             if (index >= 0) {
                 return graph.stage(index).await() != null;
@@ -373,7 +374,7 @@ public final class PipelineView {
     }
 
     public @Nullable InstanceView instance(long offset) {
-        Instance instance = pipeline.instances.get(offset);
+        PipelineInstance instance = pipeline.instances.get(offset);
         return instance == null ? null : new InstanceView(instance);
     }
 
@@ -399,7 +400,7 @@ public final class PipelineView {
         return new InstanceOffsets(pipeline.instances, false)
                 .up(from, Long.MAX_VALUE)
                 .filter(offset -> {
-                    Instance resident = pipeline.instances.resident().get(offset);
+                    PipelineInstance resident = pipeline.instances.resident().get(offset);
                     return resident == null || !resident.phase().isEnded();
                 });
     }
@@ -425,13 +426,14 @@ public final class PipelineView {
     }
 
     /** Counts the open instances by the stages that they have left. It reads no row. */
-    public Map<Graph.StagesLeft, Long> stagesLeft() {
-        Map<Graph.StagesLeft, Long> counts =
+    public Map<RevisionGraph.StagesLeft, Long> stagesLeft() {
+        Map<RevisionGraph.StagesLeft, Long> counts =
                 new LinkedHashMap<>(pipeline.instances.rows.counts.left());
-        for (Instance instance : pipeline.instances.resident().values()) {
+        for (PipelineInstance instance : pipeline.instances.resident().values()) {
             if (!instance.phase().isEnded()) {
                 counts.merge(
-                        new Graph.StagesLeft(instance.graph(), PackedInstance.stagesLeft(instance)),
+                        new RevisionGraph.StagesLeft(
+                                instance.graph(), PackedInstance.stagesLeft(instance)),
                         1L,
                         Long::sum);
             }

@@ -7,13 +7,13 @@ import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Ref;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.model.PipelineRules;
-import io.hadron.core.pipeline.state.FlowInputs;
-import io.hadron.core.pipeline.state.Instance;
 import io.hadron.core.pipeline.state.InstanceRows;
 import io.hadron.core.pipeline.state.OutputLane;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageRun;
+import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelinesView {
     private final PipelineState state;
-    private final WorkerTable crews;
+    private final WorkerTable workerTable;
 
     /** A task that is live, with its stage as its revision declares it. */
     public record Held(Ref ref, StageSpec spec, long keyHash, boolean workflow) {
@@ -36,9 +36,9 @@ public final class PipelinesView {
         }
     }
 
-    public PipelinesView(PipelineState state, WorkerTable crews) {
+    public PipelinesView(PipelineState state, WorkerTable workerTable) {
         this.state = state;
-        this.crews = crews;
+        this.workerTable = workerTable;
     }
 
     /**
@@ -61,14 +61,14 @@ public final class PipelinesView {
 
     /** Returns a pipeline, or null if it does not exist. */
     public @Nullable PipelineView pipeline(ObjectId id) {
-        Pipeline pipeline = state.pipelines().get(id);
-        return pipeline == null ? null : new PipelineView(pipeline, state.outputs, crews);
+        PartitionPipeline pipeline = state.pipelines().get(id);
+        return pipeline == null ? null : new PipelineView(pipeline, state.outputs, workerTable);
     }
 
     /** Returns the limit that the outputs of a task of a workflow would exceed, or null. */
     public @Nullable String excess(Held held, List<PipelineEntry.Piece> pieces) {
         Ref ref = held.ref();
-        return FlowInputs.excess(
+        return WorkflowTaskInputs.excess(
                 Objects.requireNonNull(
                         state.require(ref.pipeline())
                                 .readTask(ref.offset(), held.spec().name(), ref.item())),
@@ -77,7 +77,7 @@ public final class PipelinesView {
 
     /** Returns a parked task that takes a worker, or null. */
     public @Nullable Held parked(ObjectId id, long offset, String stage, int item) {
-        Pipeline pipeline = state.require(id);
+        PartitionPipeline pipeline = state.require(id);
         StageRun run = pipeline.readTask(offset, stage, item);
         return run == null || run.state() != StageRun.State.PARKED || run.spec().await() != null
                 ? null
@@ -86,7 +86,7 @@ public final class PipelinesView {
 
     /** Returns the number of tasks whose end the workers have not reported. */
     public int heldTasks() {
-        return crews.heldTasks();
+        return workerTable.heldTasks();
     }
 
     public boolean hasOutputs() {
@@ -119,9 +119,10 @@ public final class PipelinesView {
     public List<PayloadMove> toMove(long slackBytes, int most) {
         long below = state.payloads.moveBelow(slackBytes);
         List<PayloadMove> moves = new ArrayList<>();
-        for (Pipeline pipeline : below == 0 ? List.<Pipeline>of() : state.pipelines().values()) {
+        for (PartitionPipeline pipeline :
+                below == 0 ? List.<PartitionPipeline>of() : state.pipelines().values()) {
             addRows(pipeline, below, most, moves);
-            for (Instance instance : pipeline.instances.resident().values()) {
+            for (PipelineInstance instance : pipeline.instances.resident().values()) {
                 // The event is the oldest payload of an instance.
                 if (instance.root().logOffset() >= 0
                         && instance.root().logPosition() < below
@@ -133,12 +134,13 @@ public final class PipelinesView {
         return moves;
     }
 
-    private static void addRows(Pipeline pipeline, long below, int most, List<PayloadMove> moves) {
+    private static void addRows(
+            PartitionPipeline pipeline, long below, int most, List<PayloadMove> moves) {
         InstanceRows rows = pipeline.instances.rows;
         var offsets = rows.payloads.below(below).iterator();
         for (int left = PipelineLimits.FETCHED;
                 left > 0 && moves.size() < most && offsets.hasNext(); ) {
-            Instance instance = rows.require(offsets.nextLong());
+            PipelineInstance instance = rows.require(offsets.nextLong());
             moves.add(new PayloadMove(pipeline.id, instance.offset, instance.blobs()));
             left -= 1 + moves.getLast().blobs().size() / PipelineLimits.RECORDS_PER_FETCH;
         }
@@ -146,7 +148,7 @@ public final class PipelinesView {
 
     /** Tells whether work that changes many instances must wait until a checkpoint is written. */
     public boolean isCrowded() {
-        return state.shelving.isCrowded();
+        return state.spillPolicy.isCrowded();
     }
 
     /**
@@ -154,23 +156,23 @@ public final class PipelinesView {
      * checkpoint.
      */
     public long grownBytes() {
-        return state.shelving.grownBytes();
+        return state.spillPolicy.grownBytes();
     }
 
     /** Tells whether the time limits of a pipeline must wait until its outputs are placed. */
     public boolean awaitsOutputs(ObjectId id) {
-        return state.shelving.awaitsOutputs(state.require(id));
+        return state.spillPolicy.awaitsOutputs(state.require(id));
     }
 
     /** Tells whether a step, a replay or a snapshot may read the disk. */
     public boolean mayReadRows() {
-        return state.shelving.mayRead();
+        return state.spillPolicy.mayRead();
     }
 
     /** Returns the sum of {@link PipelineView#rows}. */
     public long rows() {
         long count = 0;
-        for (Pipeline pipeline : state.pipelines().values()) {
+        for (PartitionPipeline pipeline : state.pipelines().values()) {
             count += pipeline.instances.rows.size();
         }
         return count;
@@ -179,7 +181,7 @@ public final class PipelinesView {
     /** Returns the sum of {@link PipelineView#rowBytes}. */
     public long rowBytes() {
         long bytes = 0;
-        for (Pipeline pipeline : state.pipelines().values()) {
+        for (PartitionPipeline pipeline : state.pipelines().values()) {
             bytes += pipeline.instances.rows.diskBytes();
         }
         return bytes;

@@ -1,14 +1,14 @@
 package io.hadron.core.pipeline.view;
 
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.FlowGraph;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.state.EachRun;
-import io.hadron.core.pipeline.state.FlowInputs;
-import io.hadron.core.pipeline.state.Instance;
-import io.hadron.core.pipeline.state.Outlook;
+import io.hadron.core.pipeline.model.WorkflowGraph;
+import io.hadron.core.pipeline.state.DerivedStageStates;
+import io.hadron.core.pipeline.state.FanOutStageRun;
+import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.StageRun.State;
+import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import io.hadron.core.pipeline.view.InstanceView.Place;
 import io.hadron.core.pipeline.view.InstanceView.Stage;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
@@ -20,12 +20,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Describes the stages of an unpacked instance. */
-record StageViews(Instance instance, Outlook outlook) {
+record StageViews(PipelineInstance instance, DerivedStageStates states) {
     Stage stage(int index) {
         StageSpec spec = instance.graph().stage(index);
         StageRun run = instance.stageRun(index);
         StageState state =
-                switch (outlook.of(index)) {
+                switch (states.of(index)) {
                     case PENDING -> StageState.PENDING;
                     case READY -> StageState.READY;
                     case TAKEN -> StageState.RUNNING;
@@ -45,7 +45,7 @@ record StageViews(Instance instance, Outlook outlook) {
                     "",
                     state == StageState.PENDING ? waitsFor(spec) : List.of(),
                     List.of(),
-                    outlook.detail(index),
+                    states.detail(index),
                     null);
         }
         // The first item in the state of the stage stands for all.
@@ -55,7 +55,7 @@ record StageViews(Instance instance, Outlook outlook) {
                         .findFirst()
                         .orElse(run);
         InstanceView.Items items =
-                run instanceof EachRun each
+                run instanceof FanOutStageRun each
                         ? new InstanceView.Items(
                                 each.tasks().size(),
                                 each.count(State.DONE),
@@ -69,12 +69,12 @@ record StageViews(Instance instance, Outlook outlook) {
                 task.worker(),
                 List.of(),
                 places(run),
-                outlook.detail(index),
+                states.detail(index),
                 items);
     }
 
     /** Among items, a parked one comes first, and then one of unknown outcome. */
-    static InstanceView.Work work(Instance instance, int stage) {
+    static InstanceView.Work work(PipelineInstance instance, int stage) {
         StageRun run = instance.stageRun(stage);
         return Stream.ofNullable(run)
                 .flatMap(begun -> begun.tasks().stream())
@@ -85,13 +85,14 @@ record StageViews(Instance instance, Outlook outlook) {
                 .orElse(new InstanceView.Work(instance.run(), PipelineEntry.Ref.NO_ITEM, false));
     }
 
-    static List<InstanceView.Value> values(Instance instance, int stage, int output) {
+    static List<InstanceView.Value> values(PipelineInstance instance, int stage, int output) {
         StageRun run = instance.stageRun(stage);
         if (run == null || !run.gives(output)) {
             return List.of();
         }
         if (run.spec().await() != null) {
-            return FlowInputs.records(instance, new FlowGraph.Source(stage, output)).stream()
+            return WorkflowTaskInputs.records(instance, new WorkflowGraph.Source(stage, output))
+                    .stream()
                     .map(blob -> new InstanceView.Value(0, StageRun.Result.UNKNOWN, blob))
                     .toList();
         }
@@ -124,7 +125,7 @@ record StageViews(Instance instance, Outlook outlook) {
 
     private List<String> waitsFor(StageSpec spec) {
         Predicate<String> open =
-                name -> !outlook.of(instance.graph().spec().stageIndex(name)).isEnded();
+                name -> !states.of(instance.graph().spec().stageIndex(name)).isEnded();
         return Stream.concat(
                         Stream.concat(spec.onFailure().stream(), spec.after().stream())
                                 .filter(open),

@@ -1,13 +1,13 @@
 package io.hadron.core.pipeline.view;
 
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineHeap;
 
 /** The waits of a pipeline on one partition, for reading. */
 public final class WaitsView {
-    private final Pipeline pipeline;
+    private final PartitionPipeline pipeline;
 
-    public WaitsView(Pipeline pipeline) {
+    public WaitsView(PartitionPipeline pipeline) {
         this.pipeline = pipeline;
     }
 
@@ -34,12 +34,12 @@ public final class WaitsView {
 
     /** Returns the next wall time at which a wait ends, or {@link Long#MAX_VALUE}. */
     public long nextEndMs() {
-        return pipeline.resting.nextTimer().first();
+        return pipeline.packing.nextTimer().first();
     }
 
     /** Tells whether {@code PipelineInput.EndWaits} would end a wait. */
     public boolean isDue(long wallMs, long below) {
-        return nextEndMs() <= wallMs && pipeline.resting.nextTimer().offset() < below;
+        return nextEndMs() <= wallMs && pipeline.packing.nextTimer().offset() < below;
     }
 
     /** Tells whether events must wait for the last {@code PipelineInput.Identify}. */

@@ -1,8 +1,8 @@
 package io.hadron.core.pipeline.view;
 
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.state.Instance;
-import io.hadron.core.pipeline.state.Pipeline;
+import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.StageRun;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,14 +17,14 @@ public interface WorkerTable {
     Stream<StageRun> offeredRuns(ObjectId pipeline, String stage);
 
     /** Counts the workers of a pipeline that ask for tasks, and may get some. */
-    long askingWorkers(Pipeline pipeline);
+    long askingWorkers(PartitionPipeline pipeline);
 
     /** Counts the tasks whose end the workers have not reported. */
     int heldTasks();
 
     /** Returns the idempotency key that a stage has, or would get now. */
-    StageKey key(Pipeline pipeline, Instance instance, String stage);
+    StageKeyBuilder key(PartitionPipeline pipeline, PipelineInstance instance, String stage);
 
     /** Returns a stage whose workers are all too old for the key of its next task, or null. */
-    @Nullable String unservedStage(Pipeline pipeline);
+    @Nullable String unservedStage(PartitionPipeline pipeline);
 }

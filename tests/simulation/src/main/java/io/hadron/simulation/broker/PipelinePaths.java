@@ -4,7 +4,7 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.history.History;
 import io.hadron.history.Observation;
 import io.hadron.proto.batch.BatchReader;
@@ -34,10 +34,10 @@ record PipelinePaths(boolean watched, History history) {
         }
         BatchReader reader = BatchRecords.open(BatchRecords.view(batch));
         ByteBuffer record = reader.next() ? reader.record().value() : null;
-        if (record == null || !PipelineRecords.isOne(record)) {
+        if (record == null || !PipelineLogCodec.isOne(record)) {
             return;
         }
-        for (PipelineEntry entry : PipelineRecords.entries(record)) {
+        for (PipelineEntry entry : PipelineLogCodec.entries(record)) {
             if (entry instanceof PipelineEntry.Moved) {
                 reached("payloads moved");
             } else if (entry instanceof PipelineEntry.Removed) {

@@ -1,6 +1,6 @@
 package io.hadron.simulation.client;
 
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.history.Observation.InstanceOrdered;
 import io.hadron.history.Observation.OrderKind;
 import io.hadron.history.Observation.Step;
@@ -93,11 +93,11 @@ public final class SimPipelineOperator {
         }
         newest = Math.max(newest, rows.getLast().getOffset());
         InstanceRow row = dice.pick(rows);
-        Phase phase = Phase.valueOf(row.getPhase());
+        InstancePhase phase = InstancePhase.valueOf(row.getPhase());
         OrderKind kind =
                 phase.isEnded()
                         ? OrderKind.RERUN
-                        : phase == Phase.PARKED && dice.chance(0.8)
+                        : phase == InstancePhase.PARKED && dice.chance(0.8)
                                 ? OrderKind.RETRY
                                 : OrderKind.CANCEL;
         String stage =

@@ -2,8 +2,8 @@ package io.hadron.simulation.ledger;
 
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.Note;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.proto.wire.PipelineOrder;
@@ -82,7 +82,7 @@ final class Clerk {
     }
 
     boolean wantsRedrive(ShopPartition partition, InstanceView instance) {
-        return instance.phase() == Phase.DEAD_LETTERED
+        return instance.phase() == InstancePhase.DEAD_LETTERED
                 && hasSafeguards()
                 && redrives.computeIfAbsent(
                         partition.order(instance), _ -> dice.chance(0.5) || wasWarnedOf(instance));
@@ -101,7 +101,7 @@ final class Clerk {
                                         && guarded.contains(stage.name()))
                 && instance.notes().stream()
                         .anyMatch(note ->
-                                note.kind() == Note.Kind.DEAD_LETTERED
+                                note.kind() == TimelineNote.Kind.DEAD_LETTERED
                                         && shop.graph.warnsOf(
                                                 instance.graph().stage(note.stage()).name()));
     }
@@ -112,14 +112,14 @@ final class Clerk {
 
     /** Tells the ledger of the stages that were given up before any cancellation. */
     void readTimeline(ShopPartition partition, InstanceView instance) {
-        for (Note note : instance.notes()) {
-            if (note.kind() == Note.Kind.COMPENSATING) {
+        for (TimelineNote note : instance.notes()) {
+            if (note.kind() == TimelineNote.Kind.COMPENSATING) {
                 return;
             }
             boolean givenUp =
-                    note.kind() == Note.Kind.PARKED
-                            || note.kind() == Note.Kind.GIVEN_UP
-                            || note.kind() == Note.Kind.DEAD_LETTERED;
+                    note.kind() == TimelineNote.Kind.PARKED
+                            || note.kind() == TimelineNote.Kind.GIVEN_UP
+                            || note.kind() == TimelineNote.Kind.DEAD_LETTERED;
             if (givenUp
                     && note.stage() >= 0
                     && noted.add(List.of(partition.index, instance.offset(), note))) {
@@ -165,8 +165,9 @@ final class Clerk {
         int position = instance.graph().spec().stageIndex(stage.name());
         int item =
                 instance.notes().reversed().stream()
-                        .filter(note -> note.stage() == position && note.kind() == Note.Kind.PARKED)
-                        .mapToInt(Note::item)
+                        .filter(note ->
+                                note.stage() == position && note.kind() == TimelineNote.Kind.PARKED)
+                        .mapToInt(TimelineNote::item)
                         .findFirst()
                         .orElse(-1);
         if (stage.each() != null && item < 0) {

@@ -10,7 +10,7 @@ import io.hadron.core.model.Labels;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.history.Rule;
 import io.hadron.history.ledger.Breach;
@@ -216,7 +216,7 @@ public final class LedgerRun implements RunPart {
             return;
         }
         for (InstanceView instance : partition.instances()) {
-            if (instance.phase() != Phase.RUNNING) {
+            if (instance.phase() != InstancePhase.RUNNING) {
                 continue;
             }
             for (StageSpec stage : instance.graph().spec().stages()) {
@@ -294,7 +294,7 @@ public final class LedgerRun implements RunPart {
                     String order = partition.order(instance);
                     standings.put(
                             order,
-                            instance.phase() == Phase.PARKED
+                            instance.phase() == InstancePhase.PARKED
                                     ? Ledger.Standing.PARKED
                                     : Ledger.Standing.OPEN);
                     stuck(order, instance);

@@ -5,10 +5,10 @@ import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
-import io.hadron.core.pipeline.view.StageKey;
+import io.hadron.core.pipeline.view.StageKeyBuilder;
 import io.hadron.history.Rule;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.TaskHead;
@@ -71,7 +71,7 @@ final class ShopPartition {
     }
 
     private void follow(ByteBuffer record, Consumer<ShopPartition> onChange) {
-        scene.trace("shop", () -> "partition " + index + " " + PipelineRecords.entries(record));
+        scene.trace("shop", () -> "partition " + index + " " + PipelineLogCodec.entries(record));
         if (replays.view() != null && dice.chance(0.08)) {
             replays.restore();
         }
@@ -112,7 +112,7 @@ final class ShopPartition {
 
     /** Returns the key that an operator sees. */
     String key(InstanceView instance, String stage, int item) {
-        StageKey key = Objects.requireNonNull(replays.view()).key(instance.offset(), stage);
+        StageKeyBuilder key = Objects.requireNonNull(replays.view()).key(instance.offset(), stage);
         return LedgerSabotage.key(
                 scene.bug, Objects.requireNonNull(key).text(index, instance.run(), item), 1);
     }
@@ -120,7 +120,7 @@ final class ShopPartition {
     /** Returns the key that the leader has sent, or else the one that a client builds. */
     String key(String sent, TaskHead head, String stage, int item) {
         var own =
-                new StageKey(
+                new StageKeyBuilder(
                         WorkflowPlan.PIPELINE.toString(),
                         head.getKeyId(),
                         head.getOffset(),

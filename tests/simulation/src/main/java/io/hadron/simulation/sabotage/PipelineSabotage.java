@@ -14,12 +14,12 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineStep;
-import io.hadron.core.pipeline.decide.Task;
-import io.hadron.core.pipeline.decide.Worker;
 import io.hadron.core.pipeline.state.OutputLane;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
@@ -184,14 +184,14 @@ public final class PipelineSabotage {
 
     /** Gives the ready stages to workers that do not exist, for longer than the run. */
     private void hideReady(Led led) {
-        List<Worker> absent = new ArrayList<>();
+        List<ConnectedWorker> absent = new ArrayList<>();
         for (PipelineView.Stage stage : led.view.stages()) {
             var join = new PipelineInput.WorkerJoined(led.id, stage.name(), "nobody", 100);
             absent.add(((PipelineOutcome.Joined) step(led, join).outcome()).worker());
         }
         for (PipelineEffect effect : step(led, new PipelineInput.OfferTasks(1_000)).effects()) {
-            if (effect instanceof PipelineEffect.SendTasks(List<Task> tasks)) {
-                for (Task task : tasks) {
+            if (effect instanceof PipelineEffect.SendTasks(List<AssignedTask> tasks)) {
+                for (AssignedTask task : tasks) {
                     step(
                             led,
                             new PipelineInput.Extend(task.worker(), task.token(), Long.MAX_VALUE));

@@ -9,7 +9,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
@@ -155,7 +155,7 @@ public final class WorkflowSabotage {
     /** Tells whether a machine that comes from a snapshot gets the record. */
     public static boolean isReplayed(PlantedBug bug, ByteBuffer record) {
         return bug != PlantedBug.SNAPSHOT_MISSES_PAUSE
-                || !PipelineRecords.entries(record).stream()
+                || !PipelineLogCodec.entries(record).stream()
                         .allMatch(PipelineEntry.PauseChanged.class::isInstance);
     }
 

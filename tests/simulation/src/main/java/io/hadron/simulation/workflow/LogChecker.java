@@ -1,10 +1,10 @@
 package io.hadron.simulation.workflow;
 
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.history.Rule;
@@ -49,8 +49,8 @@ final class LogChecker {
     }
 
     private void follow(ByteBuffer record) {
-        Iterator<String> outputs = newOutputs(PipelineRecords.payloads(record)).iterator();
-        for (PipelineEntry entry : PipelineRecords.entries(record)) {
+        Iterator<String> outputs = newOutputs(PipelineLogCodec.payloads(record)).iterator();
+        for (PipelineEntry entry : PipelineLogCodec.entries(record)) {
             scene.trace("model", entry::toString);
             model.apply(
                     entry instanceof PipelineEntry.Ordered ordered ? asGiven(ordered) : entry,
@@ -117,7 +117,7 @@ final class LogChecker {
                 || counts.open() != open.size()
                 || counts.running()
                         != open.stream()
-                                .filter(instance -> instance.phase() == Phase.RUNNING)
+                                .filter(instance -> instance.phase() == InstancePhase.RUNNING)
                                 .count()) {
             throw new BrokenRule(
                     Rule.G1_STATES_FOLLOW_RULES,

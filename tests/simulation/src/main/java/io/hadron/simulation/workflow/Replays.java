@@ -4,7 +4,7 @@ import io.hadron.control.stream.BatchRecords;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.PipelineMachine;
-import io.hadron.core.pipeline.model.PipelineRecords;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.history.Rule;
 import io.hadron.proto.batch.BatchReader;
@@ -51,7 +51,7 @@ public final class Replays {
         }
         BatchReader reader = BatchRecords.open(view);
         byte[] value = reader.next() ? reader.record().copyValue() : null;
-        if (value != null && PipelineRecords.isOne(ByteBuffer.wrap(value))) {
+        if (value != null && PipelineLogCodec.isOne(ByteBuffer.wrap(value))) {
             check(() -> {
                 ByteBuffer record = ByteBuffer.wrap(value);
                 replayed.replay(record, view.baseOffset());

@@ -2,7 +2,7 @@ package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.history.Rule;
 import io.hadron.simulation.controller.WorkflowPlan;
@@ -22,7 +22,7 @@ public final class ModelInstance {
     final ModelWaits waits;
     long revision;
     int run = 1;
-    Phase phase = Phase.DELAYED;
+    InstancePhase phase = InstancePhase.DELAYED;
     boolean cancelling;
 
     ModelInstance(Mail root, long revision, Witness witness) {
@@ -48,7 +48,7 @@ public final class ModelInstance {
         return revision;
     }
 
-    public Phase phase() {
+    public InstancePhase phase() {
         return phase;
     }
 
@@ -115,25 +115,25 @@ public final class ModelInstance {
     }
 
     /** Lets a running instance go on as far as it can, and returns its next phase. */
-    Phase advance(long wallMs, boolean letters) {
+    InstancePhase advance(long wallMs, boolean letters) {
         begun.forEach((name, stage) -> {
             if (stage.has(StageState.PENDING)) {
                 stage.change(StageState.PENDING, StageState.READY);
                 announce(stage(name));
             }
         });
-        while (phase == Phase.RUNNING && step(wallMs, letters)) {}
+        while (phase == InstancePhase.RUNNING && step(wallMs, letters)) {}
         if (phase.isEnded() || begun.values().stream().anyMatch(ModelStage::hasTask)) {
             return phase;
         }
         Verdicts verdicts = new Verdicts(this);
         if (!spec().stages().stream().allMatch(stage -> verdicts.hasEnded(stage.name()))) {
-            return has(StageState.PARKED) ? Phase.PARKED : Phase.WAITING;
+            return has(StageState.PARKED) ? InstancePhase.PARKED : InstancePhase.WAITING;
         }
         if ((cancelling || !has(StageState.FAILED)) && states().contains(StageState.STOPPED)) {
-            return Phase.CANCELLED;
+            return InstancePhase.CANCELLED;
         }
-        return has(StageState.FAILED) ? Phase.COMPENSATED : Phase.DONE;
+        return has(StageState.FAILED) ? InstancePhase.COMPENSATED : InstancePhase.DONE;
     }
 
     /** Makes one round of changes, or returns false. */
@@ -274,7 +274,7 @@ public final class ModelInstance {
                         StageState.FAILED,
                         isCancelled(name) ? StageState.STOPPED : StageState.PARKED);
         if (letters && !isCancelled(name)) {
-            phase = Phase.DEAD_LETTERED;
+            phase = InstancePhase.DEAD_LETTERED;
             witness.reached(Turn.DEAD_LETTER);
             witness.expect(WorkflowPlan.RESULTS, root.event().value());
         }

@@ -2,7 +2,7 @@ package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -25,7 +25,7 @@ final class ModelLine {
         return all.values().stream().filter(instance -> !instance.phase.isEnded()).toList();
     }
 
-    List<ModelInstance> in(Phase phase) {
+    List<ModelInstance> in(InstancePhase phase) {
         return all.values().stream().filter(instance -> instance.phase == phase).toList();
     }
 
@@ -34,7 +34,7 @@ final class ModelLine {
         if (instance.spec().ordering() == Ordering.KEY && !instance.key().isEmpty()) {
             ordered.add(instance);
         }
-        move(instance, Phase.BEHIND_KEY);
+        move(instance, InstancePhase.BEHIND_KEY);
     }
 
     /** Lets an instance go on after a change of its stages. */
@@ -43,12 +43,12 @@ final class ModelLine {
                 instance,
                 switch (instance.phase) {
                     case RUNNING -> instance.advance(wallMs, newest.deadLetter() != null);
-                    case WAITING, PARKED -> Phase.QUEUED;
+                    case WAITING, PARKED -> InstancePhase.QUEUED;
                     default -> instance.phase;
                 });
     }
 
-    void move(ModelInstance instance, Phase phase) {
+    void move(ModelInstance instance, InstancePhase phase) {
         instance.phase = phase;
         touched.add(instance);
         ended.remove(instance);
@@ -62,22 +62,22 @@ final class ModelLine {
                             instance.stage(name).each() == null
                                     && instance.progress(name).has(StageState.PENDING));
         }
-        if (phase == Phase.COMPENSATED) {
+        if (phase == InstancePhase.COMPENSATED) {
             instance.witness.reached(Turn.COMPENSATED);
         }
     }
 
     void settle(PipelineSpec newest, long wallMs) {
         while (true) {
-            in(Phase.BEHIND_KEY).stream()
+            in(InstancePhase.BEHIND_KEY).stream()
                     .filter(this::hasKey)
-                    .forEach(instance -> move(instance, Phase.QUEUED));
-            List<ModelInstance> queued = in(Phase.QUEUED);
-            if (queued.isEmpty() || in(Phase.RUNNING).size() >= newest.maxParallel()) {
+                    .forEach(instance -> move(instance, InstancePhase.QUEUED));
+            List<ModelInstance> queued = in(InstancePhase.QUEUED);
+            if (queued.isEmpty() || in(InstancePhase.RUNNING).size() >= newest.maxParallel()) {
                 keep(newest.history());
                 return;
             }
-            queued.getFirst().phase = Phase.RUNNING;
+            queued.getFirst().phase = InstancePhase.RUNNING;
             stir(queued.getFirst(), newest, wallMs);
         }
     }
@@ -85,7 +85,7 @@ final class ModelLine {
     private boolean hasKey(ModelInstance instance) {
         for (ModelInstance before : ordered.subList(0, Math.max(0, ordered.indexOf(instance)))) {
             if (before.key().equals(instance.key())) {
-                if (before.phase == Phase.WAITING) {
+                if (before.phase == InstancePhase.WAITING) {
                     instance.witness.reached(Turn.WAIT_HOLDS_KEY);
                 }
                 return false;

@@ -2,7 +2,7 @@ package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
 import io.hadron.history.Rule;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ record ModelTask(ModelInstance instance, StageSpec stage, int index) {
 
     private ModelStage.Item item(StageState expected) {
         ModelStage begun = instance.begun.get(stage.name());
-        if (instance.phase != Phase.RUNNING
+        if (instance.phase != InstancePhase.RUNNING
                 || begun == null
                 || index >= begun.items.size()
                 || begun.items.get(index).state != expected) {

@@ -4,7 +4,7 @@ import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.EventEntry;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.Phase;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.history.Rule;
@@ -86,7 +86,7 @@ public final class WorkflowModel {
     public void apply(PipelineEntry entry, Iterator<String> outputs) {
         switch (entry) {
             case PipelineEntry.Begun _ -> {
-                if (!line.in(Phase.WAITING).isEmpty()) {
+                if (!line.in(InstancePhase.WAITING).isEmpty()) {
                     witness.reached(Turn.NEW_LEADER_WITH_WAITS);
                 }
             }
@@ -235,7 +235,7 @@ public final class WorkflowModel {
     private void wake(PipelineEntry.Woken entry) {
         atMs = entry.atMs();
         requireCome(entry.dueMs());
-        line.in(Phase.DELAYED).stream()
+        line.in(InstancePhase.DELAYED).stream()
                 .filter(instance -> instance.root.event().dueMs() <= entry.dueMs())
                 .sorted(Comparator.comparingLong(instance -> instance.root.event().dueMs()))
                 .forEach(line::admit);
@@ -269,8 +269,8 @@ public final class WorkflowModel {
 
     private void endWait(ModelInstance instance) {
         stir(instance);
-        if (instance.phase == Phase.QUEUED
-                && line.in(Phase.RUNNING).size() >= newest().maxParallel()) {
+        if (instance.phase == InstancePhase.QUEUED
+                && line.in(InstancePhase.RUNNING).size() >= newest().maxParallel()) {
             witness.reached(Turn.QUEUED_AFTER_WAIT);
         }
     }
@@ -315,7 +315,7 @@ public final class WorkflowModel {
                 if (entry.order() == Order.COMPENSATE && orders.compensate()) {
                     stir(instance);
                 } else {
-                    line.move(instance, Phase.CANCELLED);
+                    line.move(instance, InstancePhase.CANCELLED);
                 }
             }
         }

@@ -1,0 +1,98 @@
+package io.hadron.core.pipeline.decide;
+
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.view.PipelinesView;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A client that handles one stage of a pipeline on this partition, during one term. */
+public final class ConnectedWorker {
+    final StageWorkers pool;
+    final String name;
+
+    /**
+     * Tasks whose end the worker has not reported, by token. A stale task counts too, since it may
+     * still occupy a handler.
+     */
+    final SortedMap<Long, TaskOffer> held = new TreeMap<>();
+
+    /** The tasks that the worker may hold; if it pulls, the tasks that it may still get. */
+    int window;
+
+    /** See {@link PipelineInput.WorkerJoined}. */
+    boolean buildsKeys;
+
+    long heldBytes;
+    private final PipelineState state;
+    private boolean pulls;
+    private long demandedBytes;
+
+    ConnectedWorker(PipelineState state, StageWorkers pool, String name, int window) {
+        this.state = state;
+        this.pool = pool;
+        this.name = name;
+        this.window = window;
+    }
+
+    public ObjectId pipeline() {
+        return pool.pipeline.id;
+    }
+
+    public String pipelineName() {
+        return pool.pipeline.name;
+    }
+
+    public String stage() {
+        return pool.stage;
+    }
+
+    public boolean isPaused() {
+        return pool.pipeline.isPaused();
+    }
+
+    public boolean pulls() {
+        return pulls;
+    }
+
+    /** Returns a task, or null if it is stale. */
+    public PipelinesView.@Nullable Held task(long token) {
+        TaskOffer offer = live(token);
+        return offer == null ? null : new PipelinesView.Held(offer.ref(), offer.run);
+    }
+
+    /** Tells whether a task is live, and its instance waits for it to go on with a cancellation. */
+    public boolean isCancelling(long token) {
+        TaskOffer offer = live(token);
+        return offer != null && offer.run.instance.cancels(offer.run.stage());
+    }
+
+    /** Returns the offer of a task, or null if the task is stale. */
+    @Nullable TaskOffer live(long token) {
+        TaskOffer offer = held.get(token);
+        return offer != null && offer.isLive() && state.pipelines().containsKey(pipeline())
+                ? offer
+                : null;
+    }
+
+    void demand(int tasks) {
+        pulls = true;
+        window = tasks;
+        demandedBytes = PipelineLimits.DEMAND_BYTES;
+    }
+
+    void hold(TaskOffer offer) {
+        held.put(offer.token, offer);
+        heldBytes += offer.bytes;
+        if (pulls) {
+            demandedBytes -= offer.bytes;
+            window = demandedBytes > 0 ? window - 1 : 0;
+        }
+    }
+
+    boolean hasRoom() {
+        return (pulls ? 0 : held.size()) < window && heldBytes < PipelineLimits.WORKER_BYTES;
+    }
+}

@@ -1,0 +1,83 @@
+package io.hadron.core.pipeline.decide;
+
+import io.hadron.core.pipeline.model.WorkflowGraph;
+import io.hadron.core.pipeline.state.PipelineInstance;
+import io.hadron.core.pipeline.state.RevisionGraph;
+import io.hadron.core.pipeline.state.StageRun;
+import java.util.Arrays;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/** Checks from which stages an ended instance may run again. */
+record RerunCheck(PipelineInstance instance, RevisionGraph graph) {
+    /** Returns why a rerun from the stage is refused, with advice; or null. */
+    @Nullable String misfit(int stage) {
+        String reason = obstacle(stage);
+        if (reason == null) {
+            return null;
+        }
+        for (int earlier : graph.flow.order.reversed()) {
+            if (graph.from(earlier).get(stage) && obstacle(earlier) == null) {
+                return reason + "; rerun from " + graph.stage(earlier).name();
+            }
+        }
+        return reason + "; rerun all stages";
+    }
+
+    private @Nullable String obstacle(int stage) {
+        String broken = brokenBefore(stage);
+        return broken != null
+                ? "the earlier stage " + broken + " is not done"
+                : undoneBefore(stage);
+    }
+
+    /** A rerun behind a failed stage would repeat nothing but the compensation. */
+    private @Nullable String brokenBefore(int stage) {
+        BitSet needed = new BitSet();
+        needed.set(stage);
+        String first = null;
+        for (int each : graph.flow.order.reversed()) {
+            StageRun run = instance.stageRun(each);
+            if (needed.get(each) && each != stage && run != null && run.state().isBroken()) {
+                first = run.spec().name();
+            }
+            if (needed.get(each) && graph.flow.node(each).named().isEmpty()) {
+                Arrays.stream(graph.predecessors(each)).forEach(needed::set);
+            }
+        }
+        return first;
+    }
+
+    /** A rerun behind a refunded charge would ship without payment, or refund again. */
+    private @Nullable String undoneBefore(int stage) {
+        BitSet recovering = graph.flow.recovering;
+        if (recovering.get(stage)) {
+            return null;
+        }
+        BitSet anew = graph.from(stage);
+        for (int each = 0; each < graph.size(); each++) {
+            StageRun run = instance.stageRun(each);
+            if (run != null
+                    && anew.get(run.stage())
+                    && recovering.get(run.stage())
+                    && run.has(StageRun.State.DONE)) {
+                for (WorkflowGraph.Source need : graph.flow.node(run.stage()).sources()) {
+                    if (!anew.get(need.stage()) && isWork(need)) {
+                        return run.spec().name()
+                                + " may have undone "
+                                + graph.stage(need.stage()).name();
+                    }
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean isWork(WorkflowGraph.Source source) {
+        StageRun run = instance.stageRun(source.stage());
+        return run != null
+                && run.gives(source.output())
+                && run.spec().await() == null
+                && !graph.flow.recovering.get(run.stage());
+    }
+}

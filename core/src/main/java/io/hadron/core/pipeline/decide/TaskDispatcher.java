@@ -1,0 +1,233 @@
+package io.hadron.core.pipeline.decide;
+
+import io.hadron.core.machine.MachineClock;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.state.OpenLogRecord;
+import io.hadron.core.pipeline.state.PayloadRef;
+import io.hadron.core.pipeline.state.PipelineInstance;
+import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.StageQueue;
+import io.hadron.core.pipeline.state.StageRun;
+import io.hadron.core.pipeline.state.WorkflowTaskInputs;
+import io.hadron.core.pipeline.view.ListHeapBudget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the workers for the stages that are ready. An attempt counts when the worker takes the
+ * task. An offer is logged only if a cancellation must know of it.
+ */
+final class TaskDispatcher {
+    /** A task that has not been taken for this long goes to a worker that has nothing to do. */
+    private static final long STEAL_MS = 2_000;
+
+    /** A huge task takes seconds to reach its worker. */
+    private static final long HUGE_STEAL_MS = 20_000;
+
+    private static final long STEAL_CHECK_MS = 500;
+
+    /** A released worker passes at most this many tasks whose keys it cannot build. */
+    private static final int PASSED_TASKS = 1_000;
+
+    private final PipelineState state;
+    private final PipelineWorkers workerTable;
+    private final MachineClock clock;
+    private final OpenLogRecord record;
+    private ListHeapBudget lists = ListHeapBudget.ANY;
+
+    TaskDispatcher(
+            PipelineState state,
+            PipelineWorkers workerTable,
+            OpenLogRecord record,
+            MachineClock clock) {
+        this.record = record;
+        this.state = state;
+        this.workerTable = workerTable;
+        this.clock = clock;
+    }
+
+    /** Each stage gets an equal share of the limit. */
+    PipelineStep offer(int most, ListHeapBudget room) {
+        lists = room;
+        long now = clock.nowMs();
+        int share = Math.max(1, most / Math.max(1, workerTable.all().size()));
+        List<AssignedTask> tasks = new ArrayList<>();
+        boolean more = false;
+        for (StageWorkers pool : workerTable.all()) {
+            StageQueue queue = pool.queue();
+            if (queue != null) {
+                queue.promote(now);
+                steal(pool, queue, now, tasks);
+                more |= offerDue(pool, queue, share, tasks) == share;
+            }
+        }
+        if (tasks.isEmpty()) {
+            return PipelineStep.ACCEPTED;
+        }
+        PipelineEffect send = new PipelineEffect.SendTasks(tasks);
+        return more
+                ? PipelineStep.accepted(send, new PipelineEffect.OfferAgain())
+                : PipelineStep.accepted(send);
+    }
+
+    /** Returns the number of tasks that it has added. */
+    private int offerDue(StageWorkers pool, StageQueue queue, int most, List<AssignedTask> tasks) {
+        int count = 0;
+        int unserved = 0;
+        ConnectedWorker worker;
+        while (count < most
+                && unserved < pool.workers.size()
+                && !queue.due().isEmpty()
+                && !state.outputs.holdsBack(queue.due().first().spec())
+                && lists.admits(pool.pipeline, queue)
+                && (worker = pool.next()) != null) {
+            StageRun run = firstFor(worker, queue);
+            if (run == null) {
+                unserved++;
+            } else {
+                queue.unqueue(run);
+                tasks.add(offerTo(worker, run, clock.nowMs()));
+                unserved = 0;
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private @Nullable StageRun firstFor(ConnectedWorker worker, StageQueue queue) {
+        if (keys(worker).suits(worker, queue.due().first())) {
+            return queue.due().first();
+        }
+        return queue.due().stream()
+                .limit(PASSED_TASKS)
+                .filter(run -> keys(worker).suits(worker, run))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private TaskKeyChooser keys(ConnectedWorker worker) {
+        return new TaskKeyChooser(worker.pool.pipeline, workerTable);
+    }
+
+    private AssignedTask offerTo(ConnectedWorker worker, StageRun run, long now) {
+        PipelineInstance instance = run.instance;
+        List<PayloadRef> inputs =
+                instance.flow() == null ? instance.inputs(run.stage()) : new ArrayList<>();
+        WorkflowTaskInputs.Detail detail =
+                instance.flow() == null ? null : WorkflowTaskInputs.collect(run, inputs);
+        long bytes = 0;
+        for (PayloadRef input : inputs) {
+            bytes += input.size();
+        }
+        TaskOffer offer =
+                new TaskOffer(
+                        workerTable.nextToken(), worker, run, now, PipelineLimits.heldBytes(bytes));
+        run.setLease(offer);
+        worker.hold(offer);
+        worker.pool.untaken.add(offer);
+        boolean confirm = run.attempts() > 0 || run.wasOffered() || run.mayBeAtWorker();
+        boolean watched =
+                state.rules().tracksUnknownOutcomes()
+                        && (run.spec().parksUnknown()
+                                || !instance.graph().flow.recovering.isEmpty())
+                        && !instance.graph().flow.recovering.get(run.stage());
+        confirm |= watched && worker.pulls();
+        offer.unlogged = !state.rules().tracksUnknownOutcomes() || (!confirm && !watched);
+        if (watched && !confirm) {
+            // The entry shares the record of the start or the result that made room for the task.
+            record.decide(new PipelineEntry.Marked(offer.ref(), now, PipelineEntry.Fact.LENT));
+            offer.lent = true;
+        }
+        run.noteOffered();
+        return new AssignedTask(
+                worker,
+                offer.token,
+                instance.offset,
+                instance.run(),
+                run.sinceMs(),
+                run.attempts() + 1,
+                confirm,
+                instance.keyHash,
+                instance.graph(),
+                run.stage(),
+                inputs,
+                detail,
+                keys(worker).fix(run, record),
+                keys(worker).ofDoubt(instance, detail));
+    }
+
+    /**
+     * Moves old offers from busy workers to idle ones. A worker that looks idle may be busy with
+     * another partition, so a task moves on until it is taken. It visits each worker once within
+     * its time limit, so that busy workers cannot pass it back and forth.
+     */
+    private void steal(StageWorkers pool, StageQueue queue, long now, List<AssignedTask> tasks) {
+        if (pool.workers.size() < 2 || !queue.due().isEmpty()) {
+            return;
+        }
+        List<ConnectedWorker> idle = new ArrayList<>();
+        for (ConnectedWorker worker : pool.workers) {
+            if (worker.held.isEmpty() && worker.hasRoom()) {
+                idle.add(worker);
+            }
+        }
+        for (TaskOffer offer : idle.isEmpty() ? List.<TaskOffer>of() : oldOffers(pool, now)) {
+            boolean again = now - offer.offeredMs >= offer.run.spec().timeout().toMillis();
+            List<ConnectedWorker> passed = new ArrayList<>(again ? List.of() : offer.passed);
+            ConnectedWorker next =
+                    idle.stream()
+                            .filter(other ->
+                                    !passed.contains(other) && keys(other).suits(other, offer.run))
+                            .findFirst()
+                            .orElse(null);
+            if (next != null) {
+                idle.remove(next);
+                pool.untaken.remove(offer);
+                passed.add(offer.worker);
+                tasks.add(offerTo(next, offer.run, now));
+                Objects.requireNonNull(TaskOffer.of(offer.run)).passed = passed;
+            }
+        }
+    }
+
+    /** A task that has moved needs a confirmed take, so it can safely move again soon. */
+    private List<TaskOffer> oldOffers(StageWorkers pool, long now) {
+        List<TaskOffer> old = new ArrayList<>();
+        for (TaskOffer offer : pool.untaken) {
+            long age = now - offer.offeredMs;
+            if (age < STEAL_CHECK_MS) {
+                break;
+            }
+            if (offer.isLive()
+                    && (age >= STEAL_MS || !offer.passed.isEmpty())
+                    && (offer.bytes != PipelineLimits.HUGE_TASK_WEIGHT || age >= HUGE_STEAL_MS)
+                    && !state.outputs.holdsBack(offer.run.spec())) {
+                old.add(offer);
+            }
+        }
+        return old;
+    }
+
+    void endBackOffs(ObjectId pipeline, long untilMs) {
+        state.require(pipeline).stages().values().forEach(queue -> queue.promote(untilMs));
+    }
+
+    /** Returns the machine's next time at which {@link #offer} has something to do. */
+    long nextDeadlineMs() {
+        long next = Long.MAX_VALUE;
+        for (StageWorkers pool : workerTable.all()) {
+            StageQueue queue = pool.queue();
+            if (queue != null && !queue.later().isEmpty()) {
+                next = Math.min(next, queue.later().first().dueMs());
+            }
+            if (queue != null && pool.workers.size() > 1 && !pool.untaken.isEmpty()) {
+                next = Math.min(next, (clock.nowMs() / STEAL_CHECK_MS + 1) * STEAL_CHECK_MS);
+            }
+        }
+        return next;
+    }
+}

@@ -1,0 +1,28 @@
+package io.hadron.core.pipeline.model;
+
+/** The flags of a {@code StageRun}, from feature level 13 on. Their bits are stored. */
+public enum StageRunFlag {
+    /** An attempt before the last retry or redrive may have had its effect. */
+    TRIED(1),
+    /** See {@link PipelineEntry.Fact#LENT}. */
+    LENT(2),
+    /** An attempt that is not counted may still run. */
+    INTERRUPTED(4),
+    /** See {@link PipelineEntry.Fact#PULLED}. */
+    PULLED(8),
+    REJECTED(16),
+    /** An operator gave the result. */
+    RESOLVED(32),
+    /** The run is parked only until its instance may become a dead letter. */
+    LETTER(64),
+    /** A compensation that runs without an absent input if an operator retries it. */
+    WITHHELD(128),
+    /** The result came while the run was parked. */
+    REOPENED(256);
+
+    public final int bit;
+
+    StageRunFlag(int bit) {
+        this.bit = bit;
+    }
+}

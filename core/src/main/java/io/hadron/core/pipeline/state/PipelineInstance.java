@@ -1,0 +1,324 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.TimelineNote;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The run of a pipeline for one event. */
+public final class PipelineInstance {
+    static final Comparator<PipelineInstance> BY_OFFSET =
+            Comparator.comparingLong(instance -> instance.offset);
+
+    /**
+     * Failed attempts of a stage that the timeline keeps in a row: the first one and the latest
+     * ones.
+     */
+    private static final int KEPT_FAILURES = 3;
+
+    /** Lines that the timeline has beyond one for each stage. */
+    private static final int EXTRA_NOTES = 48;
+
+    static final TimelineNote[] NO_NOTES = {};
+
+    public final long offset;
+    RevisionGraph graph;
+
+    /** See {@code InputEvent.hash}. */
+    public final long keyHash;
+
+    /** By position; null = the stage is not ready yet. Empty while the instance is packed. */
+    @Nullable StageRun[] runs;
+
+    /** Null unless the instance belongs to a workflow. */
+    @Nullable WorkflowState flow;
+
+    /** Null if the event has no origin. */
+    @Nullable EventIdentity identity;
+
+    PayloadRef root;
+    InstancePhase phase = InstancePhase.QUEUED;
+    int run = 1;
+    short hops;
+    long startedMs;
+
+    /** The end of the event's delay, or 0; for an ended instance, the time of its end. */
+    long timeMs;
+
+    /**
+     * The event was too large, and {@link #root} lacks its value. The instance can only be
+     * cancelled.
+     */
+    boolean truncated;
+
+    TimelineNote[] notes = NO_NOTES;
+
+    // The open instances of a key form a list.
+    boolean inKeyQueue;
+
+    /** The offset of the instance before this one in that list, or -1. */
+    long before = -1;
+
+    PipelineInstance(long offset, RevisionGraph graph, long keyHash, PayloadRef root) {
+        this.offset = offset;
+        this.graph = graph;
+        this.keyHash = keyHash;
+        this.root = root;
+        this.runs = new StageRun[graph.size()];
+    }
+
+    public RevisionGraph graph() {
+        return graph;
+    }
+
+    public @Nullable WorkflowState flow() {
+        return flow;
+    }
+
+    public @Nullable EventIdentity identity() {
+        return identity;
+    }
+
+    public PayloadRef root() {
+        return root;
+    }
+
+    public InstancePhase phase() {
+        return phase;
+    }
+
+    public int run() {
+        return run;
+    }
+
+    public long startedMs() {
+        return startedMs;
+    }
+
+    public long timeMs() {
+        return timeMs;
+    }
+
+    public boolean isTruncated() {
+        return truncated;
+    }
+
+    public long before() {
+        return before;
+    }
+
+    void checkStage(int stage) {
+        Invariant.check(
+                stage >= 0 && stage < graph.size(), "instance %d has no stage %d", offset, stage);
+    }
+
+    /** Tells whether this stage is parked; without a stage, whether any is. */
+    public boolean isParked(OptionalInt stage) {
+        for (StageRun each : runs) {
+            if (each != null
+                    && each.stage == stage.orElse(each.stage)
+                    && each.has(StageRun.State.PARKED)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public WorkflowState requireFlow() {
+        return Objects.requireNonNull(flow);
+    }
+
+    /** Returns the run of a stage, or null if it has none. The instance must be unpacked. */
+    public @Nullable StageRun stageRun(int stage) {
+        return runs[stage];
+    }
+
+    public List<TimelineNote> timeline() {
+        return List.of(notes);
+    }
+
+    /** Returns the runs of all stages and items. */
+    public List<StageRun> tasks() {
+        List<StageRun> tasks = new ArrayList<>();
+        for (StageRun each : runs) {
+            if (each != null) {
+                tasks.addAll(each.tasks());
+            }
+        }
+        return tasks;
+    }
+
+    /** Returns the run of a stage or of its item, or null. */
+    @Nullable StageRun task(int stage, int item) {
+        if (runs[stage] instanceof FanOutStageRun each) {
+            return item >= 0 && item < each.tasks().size() ? each.tasks().get(item) : null;
+        }
+        return item < 0 ? runs[stage] : null;
+    }
+
+    /** Tells whether a cancellation keeps the stage from further attempts. */
+    public boolean cancels(int stage) {
+        return flow != null && flow.cancelling && !graph.flow.recovering.get(stage);
+    }
+
+    /** Tells whether the instance has begun, and has something that a cancellation must undo. */
+    public boolean canCompensate() {
+        return (!graph.flow.recovering.isEmpty()
+                        || tasks().stream().anyMatch(StageRun::awaitsResult))
+                && !truncated
+                && !tasks().isEmpty();
+    }
+
+    /** Returns why a stage or item was given up; empty if the timeline has dropped the line. */
+    String reason(int stage, OptionalInt item) {
+        return lastText(TimelineNote.Kind.GIVEN_UP, stage, item);
+    }
+
+    String lastText(TimelineNote.Kind kind, int stage, OptionalInt item) {
+        for (int i = notes.length - 1; i >= 0; i--) {
+            TimelineNote note = notes[i];
+            if (note.stage() == stage
+                    && note.kind() == kind
+                    && note.item() == item.orElse(note.item())) {
+                return note.text();
+            }
+        }
+        return "";
+    }
+
+    boolean is(int stage, StageRun.State state) {
+        StageRun found = runs[stage];
+        return found != null && found.state == state;
+    }
+
+    int count(StageRun.State state) {
+        int count = 0;
+        for (int i = 0; i < runs.length; i++) {
+            count += is(i, state) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Tells whether a stage has not begun although all stages before it are done. */
+    boolean canBegin(int stage) {
+        if (runs[stage] != null) {
+            return false;
+        }
+        for (int earlier : graph.predecessors(stage)) {
+            if (!is(earlier, StageRun.State.DONE)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the event, followed by the outputs that the stage depends on. */
+    public List<PayloadRef> inputs(int stage) {
+        List<StageSpec.Dependency> needed = graph.stage(stage).dependencies();
+        List<PayloadRef> inputs = new ArrayList<>(1 + needed.size());
+        inputs.add(root);
+        for (StageSpec.Dependency dependency : needed) {
+            StageRun from =
+                    Objects.requireNonNull(runs[graph.spec().stageIndex(dependency.stage())]);
+            inputs.add(
+                    Objects.requireNonNull(
+                            from.results()[from.spec().outputIndex(dependency.output())].kept));
+        }
+        return inputs;
+    }
+
+    /** Returns all payloads that the instance keeps, in the order of {@link #replaceBlobs}. */
+    public List<PayloadRef> blobs() {
+        List<PayloadRef> all = new ArrayList<>(4);
+        PackedInstance.readable(this)
+                .replaceBlobs(blob -> {
+                    all.add(blob);
+                    return blob;
+                });
+        return all;
+    }
+
+    void replaceBlobs(UnaryOperator<PayloadRef> replacement) {
+        root = replacement.apply(root);
+        for (StageRun each : runs) {
+            if (each instanceof FanOutStageRun) {
+                each.tasks().forEach(item -> item.replaceBlobs(replacement));
+            } else if (each != null) {
+                each.replaceBlobs(replacement);
+            }
+        }
+        if (flow != null) {
+            flow.mail().forEach(mail -> mail.blob = replacement.apply(mail.blob));
+        }
+    }
+
+    long storedBytes() {
+        long bytes = 0;
+        for (PayloadRef blob : blobs()) {
+            bytes += blob.historyBytes();
+        }
+        return bytes;
+    }
+
+    /** Estimates the heap for the instance, without the runs of its unfinished stages. */
+    long heapBytes() {
+        if (flow != null) {
+            return flow.heapBytes;
+        }
+        long bytes = 190 + 4L * runs.length + EventIdentity.heapBytes(identity);
+        for (TimelineNote note : notes) {
+            bytes += note.heapBytes();
+        }
+        return bytes;
+    }
+
+    void note(TimelineNote note) {
+        int dropped = note.kind() == TimelineNote.Kind.FAILED ? surplusFailure(note.stage()) : -1;
+        if (dropped < 0 && notes.length >= runs.length + EXTRA_NOTES) {
+            dropped = oldestExpendable();
+        }
+        if (dropped < 0) {
+            notes = Arrays.copyOf(notes, notes.length + 1);
+        } else {
+            System.arraycopy(notes, dropped + 1, notes, dropped, notes.length - dropped - 1);
+        }
+        notes[notes.length - 1] = note;
+    }
+
+    /**
+     * Returns the position of the second failure in the stage's latest row of failures, or -1 if
+     * the row is short.
+     */
+    private int surplusFailure(int stage) {
+        int found = 0;
+        int second = -1;
+        for (int i = notes.length - 1; i >= 0; i--) {
+            if (notes[i].stage() == stage) {
+                if (notes[i].kind() != TimelineNote.Kind.FAILED) {
+                    break;
+                }
+                found++;
+                second = found == KEPT_FAILURES - 1 ? i : second;
+            }
+        }
+        return found >= KEPT_FAILURES ? second : -1;
+    }
+
+    private int oldestExpendable() {
+        for (int i = 0; i < notes.length / 2; i++) {
+            if (notes[i].kind() != TimelineNote.Kind.DONE) {
+                return i;
+            }
+        }
+        return 0;
+    }
+}

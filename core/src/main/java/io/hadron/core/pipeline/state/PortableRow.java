@@ -1,0 +1,194 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.pipeline.model.EntryEnums;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * An instance or an unplaced output in a form that any cluster can read: it holds no id of an
+ * object, and names its payloads only by their sizes. Part of the stored format.
+ */
+public final class PortableRow {
+    private static final int ROW_BYTES = 150;
+    private static final int BLOB_BYTES = 28;
+
+    /** Empty for an instance that is gone. */
+    private final byte[] bytes;
+
+    final List<PayloadRef> blobs = new ArrayList<>(1);
+
+    /** An output, with the place to which it goes. */
+    public record Addressed(QualifiedName stream, int partition, PendingOutput output) {}
+
+    public PortableRow(ByteBuffer bytes) {
+        this.bytes = new byte[bytes.remaining()];
+        bytes.duplicate().get(this.bytes);
+    }
+
+    private PortableRow(BiConsumer<ByteWriter, Consumer<PayloadRef>> writer) {
+        ByteWriter out = new ByteWriter();
+        writer.accept(
+                out,
+                blob -> {
+                    out.writeNumber(blob.size());
+                    blobs.add(blob);
+                });
+        this.bytes = out.toBytes();
+    }
+
+    public List<PayloadRef> blobs() {
+        return Collections.unmodifiableList(blobs);
+    }
+
+    public ByteBuffer bytes() {
+        return ByteBuffer.wrap(bytes);
+    }
+
+    boolean isGone() {
+        return bytes.length == 0;
+    }
+
+    long heapBytes() {
+        return (long) ROW_BYTES + bytes.length + (long) BLOB_BYTES * blobs.size();
+    }
+
+    public static PortableRow of(PipelineInstance instance) {
+        return new PortableRow((out, blobs) -> {
+            out.writeSigned(instance.graph.copyKey());
+            out.writeSigned(instance.keyHash);
+            blobs.accept(instance.root);
+            PipelineLogCodec.numbers(
+                    out,
+                    SnapshotEnums.PHASES.indexOf(instance.phase),
+                    instance.run,
+                    instance.hops,
+                    instance.startedMs,
+                    instance.timeMs,
+                    instance.before + 1);
+            EventIdentity.write(out, instance.identity);
+            out.writeFlag(instance.inKeyQueue);
+            out.writeFlag(instance.truncated);
+            out.writeFlag(instance.flow != null);
+            PipelineInstance unpacked = PackedInstance.readable(instance);
+            WorkflowCodec.Writer writer =
+                    new WorkflowCodec.Writer(out, out::writeText, blobs, true);
+            if (unpacked.flow != null) {
+                writer.flow(unpacked.flow);
+            }
+            writer.progress(unpacked);
+        });
+    }
+
+    public PipelineInstance instance(long offset, Map<Long, RevisionGraph> graphs) {
+        ByteReader in = new ByteReader(bytes());
+        Supplier<PayloadRef> payloads = payloads(in);
+        RevisionGraph graph = graphs.get(in.readSigned());
+        if (graph == null) {
+            throw new MalformedConsumerDataException(
+                    "instance " + offset + " has an unknown revision");
+        }
+        PipelineInstance instance =
+                new PipelineInstance(offset, graph, in.readSigned(), payloads.get());
+        instance.phase = EntryEnums.read(in, SnapshotEnums.PHASES);
+        instance.run = in.readInt();
+        instance.hops = (short) in.readInt();
+        instance.startedMs = in.readNumber();
+        instance.timeMs = in.readNumber();
+        instance.before = in.readNumber() - 1;
+        instance.identity = EventIdentity.read(in);
+        instance.inKeyQueue = in.readFlag();
+        instance.truncated = in.readFlag();
+        WorkflowCodec.Reader reader =
+                new WorkflowCodec.Reader(in, () -> in.readText().intern(), payloads, true);
+        instance.flow = in.readFlag() ? reader.flow() : null;
+        reader.progress(instance);
+        return instance;
+    }
+
+    static PortableRow of(OutputLane lane, PendingOutput output) {
+        return new PortableRow((out, blobs) -> {
+            out.writeText(lane.stream.toString());
+            out.writeNumber(lane.target.partition());
+            blobs.accept(output.blob());
+            PipelineEntry.Ref ref = output.ref();
+            PipelineLogCodec.numbers(
+                    out,
+                    ref.offset(),
+                    ref.stage(),
+                    ref.item() + 1L,
+                    output.run(),
+                    output.index() + 1L,
+                    output.hops());
+            PendingOutput.Letter letter = output.letter();
+            out.writeFlag(letter != null);
+            if (letter != null) {
+                out.writeText(letter.stage());
+                out.writeNumber(letter.attempts());
+                out.writeText(letter.reason());
+            }
+            EventIdentity.writeWork(out, output.work());
+        });
+    }
+
+    public Addressed output(PartitionPipeline pipeline) {
+        ByteReader in = new ByteReader(bytes());
+        return new Addressed(
+                QualifiedName.parse(in.readText()),
+                in.readInt(),
+                new PendingOutput(
+                        payloads(in).get(),
+                        pipeline.name,
+                        new PipelineEntry.Ref(
+                                pipeline.id, in.readNumber(), in.readInt(), in.readInt() - 1),
+                        in.readInt(),
+                        in.readInt() - 1,
+                        in.readInt(),
+                        in.readFlag()
+                                ? new PendingOutput.Letter(
+                                        in.readText(), in.readInt(), in.readText())
+                                : null,
+                        EventIdentity.readWork(in)));
+    }
+
+    /** A row whose payloads have not arrived gets blobs that only have their sizes. */
+    private Supplier<PayloadRef> payloads(ByteReader in) {
+        Iterator<PayloadRef> known = List.copyOf(blobs).iterator();
+        return () -> {
+            int size = in.readInt();
+            if (known.hasNext()) {
+                return known.next();
+            }
+            blobs.add(new PayloadRef(PayloadRef.TIMEOUT.span, 0, size));
+            return blobs.getLast();
+        };
+    }
+
+    /** Returns the outputs of a pipeline that are not in their streams yet. */
+    public static List<PortableRow> unplaced(PartitionPipeline pipeline, OutputLanes lanes) {
+        if (pipeline.following != null) {
+            return List.copyOf(pipeline.following.unplaced);
+        }
+        List<PortableRow> rows = new ArrayList<>();
+        for (OutputLane lane : lanes.busy.values()) {
+            lane.batches.stream()
+                    .flatMap(batch -> batch.outputs.stream())
+                    .filter(output -> output.ref().pipeline().equals(pipeline.id))
+                    .forEach(output -> rows.add(of(lane, output)));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,294 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.EventEntry;
+import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineEntry.Received;
+import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.EventMailbox.Mail;
+import io.hadron.core.pipeline.state.StageRun.State;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Begins and ends the waits of one pipeline. Part of the stored format. */
+public final class WaitApplier {
+    // The absent output of a wait that goes on at its time limit.
+    private static final char WITHOUT_EVENT = 1;
+    private static final char WITHOUT_TIMEOUT = 2;
+
+    /** See {@link PipelineEntry.ClockSet}. */
+    long wallAheadMs;
+
+    /** The last {@link PipelineEntry.Identified} is still to come. */
+    boolean lacksIds;
+
+    private final PartitionPipeline pipeline;
+    private final PayloadTable payloads;
+
+    WaitApplier(PartitionPipeline pipeline, PayloadTable payloads) {
+        this.pipeline = pipeline;
+        this.payloads = payloads;
+    }
+
+    public long wallAheadMs() {
+        return wallAheadMs;
+    }
+
+    public boolean lacksIds() {
+        return lacksIds;
+    }
+
+    /** Tells whether a revision waits for events, or is cancelled by some. */
+    public boolean listens() {
+        return pipeline.keys.isKept()
+                && pipeline.graphs.values().stream()
+                        .anyMatch(graph -> !graph.flow.eventTypes.isEmpty());
+    }
+
+    void begin(StageRun run, StageSpec.Await await, long atMs) {
+        run.state = State.WAITING;
+        run.dueMs =
+                await.timeout() == null
+                        ? 0
+                        : Math.max(1, atMs + wallAheadMs + await.timeout().toMillis());
+        pipeline.queue(run).add(run);
+        if (!await.types().isEmpty() && run.instance.keyHash == InputEvent.NO_KEY) {
+            fail(run, atMs, TimelineNote.WAIT_WITHOUT_KEY);
+        } else {
+            takeMail(run, atMs + wallAheadMs, atMs);
+        }
+    }
+
+    /** Returns the offsets of the instances that take an event, oldest first. */
+    public List<Long> receivers(Received entry, int most) {
+        return receivers(entry, most, mailbox -> mailbox.takes(entry.event()));
+    }
+
+    public List<Long> receivers(EventEntry.Forwarded entry, int most) {
+        return receivers(
+                entry.received(),
+                most,
+                mailbox -> mailbox.takes(entry.received().event(), entry.source()));
+    }
+
+    private List<Long> receivers(Received entry, int most, Predicate<EventMailbox> isNew) {
+        InputEvent event = entry.event();
+        int waits = waitsFor(entry.type());
+        Predicate<PipelineInstance> taking = instance -> takes(instance, entry, isNew);
+        List<Long> open =
+                pipeline.keys.find(
+                        event.keyHash(),
+                        event.keyCheck(),
+                        wants -> (wants & waits) != 0,
+                        most,
+                        offset ->
+                                offset < entry.below()
+                                        && taking.test(pipeline.instances.require(offset)));
+        // A dead letter collects its events for a redrive.
+        return !open.isEmpty() || !pipeline.rules.routesEvents()
+                ? open
+                : pipeline.instances.letters(event.keyHash(), event.keyCheck()).stream()
+                        .filter(taking)
+                        .limit(most)
+                        .map(letter -> letter.offset)
+                        .toList();
+    }
+
+    /** Returns the set of the waits for a type, over all revisions. */
+    public int waitsFor(String type) {
+        int waits = 0;
+        for (RevisionGraph graph : pipeline.graphs.values()) {
+            waits |= graph.flow.waitsFor(type);
+        }
+        return waits;
+    }
+
+    /** Tells whether a type cancels the instances of any revision. */
+    public boolean cancelsOn(String type) {
+        for (RevisionGraph graph : pipeline.graphs.values()) {
+            if (graph.flow.cancelsOn(type)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean takes(
+            PipelineInstance instance, Received entry, Predicate<EventMailbox> isNew) {
+        if (instance.offset >= entry.below()
+                || (instance.requireFlow().wants & instance.graph.flow.waitsFor(entry.type()))
+                        == 0) {
+            return false;
+        }
+        EventMailbox mailbox = PackedInstance.mailbox(instance);
+        return mailbox == null || isNew.test(mailbox);
+    }
+
+    void received(Received entry) {
+        InputEvent event = entry.event();
+        pipeline.input.receivedTo = Math.max(pipeline.input.receivedTo, event.offset() + 1);
+        if (pipeline.rules.routesEvents()) {
+            pipeline.strays.received(event);
+        }
+        post(
+                entry,
+                InputEvent.HERE,
+                receivers(entry, Integer.MAX_VALUE),
+                mailbox -> {
+                    mailbox.lastOffset = event.offset();
+                    if (event.id() != 0) {
+                        mailbox.remember(event.id());
+                    }
+                });
+    }
+
+    void forwarded(EventEntry.Forwarded entry) {
+        long mark = EventMailbox.mark(entry.received().event(), entry.source());
+        post(
+                entry.received(),
+                entry.source(),
+                receivers(entry, Integer.MAX_VALUE),
+                mailbox -> mailbox.remember(mark));
+    }
+
+    /** Names an event for the timeline. */
+    public static String describe(Received entry, int source) {
+        InputEvent event = entry.event();
+        return TimelineNote.shorten(entry.type())
+                + " at offset "
+                + event.offset()
+                + (source == InputEvent.HERE ? "" : " of partition " + source)
+                + (event.dueMs() == 0
+                        ? ""
+                        : ", delayed until " + Instant.ofEpochMilli(event.dueMs()));
+    }
+
+    private void post(
+            Received entry, int source, List<Long> receivers, Consumer<EventMailbox> marking) {
+        InputEvent event = entry.event();
+        PayloadRef blob = payloads.next(event.size());
+        TimelineNote note =
+                TimelineNote.of(
+                        entry.atMs(), TimelineNote.Kind.RECEIVED, "", describe(entry, source));
+        for (long offset : receivers) {
+            PipelineInstance instance = pipeline.instance(offset);
+            EventMailbox mailbox = instance.requireFlow().openMailbox();
+            marking.accept(mailbox);
+            pipeline.instances.historyBytes += instance.phase.isEnded() ? blob.historyBytes() : 0;
+            mailbox.mail.add(
+                    new Mail(
+                            payloads.hold(blob),
+                            event.dueMs(),
+                            event.truncated(),
+                            instance.graph.flow.waitsFor(entry.type())));
+            pipeline.instances.note(instance, note);
+            resolve(instance, entry.atMs() + wallAheadMs, false, entry.atMs());
+            pipeline.packing.close();
+        }
+    }
+
+    void identified(PipelineEntry.Identified entry) {
+        for (PipelineEntry.EventId event : entry.ids()) {
+            if (pipeline.instances.has(event.offset())) {
+                pipeline.instance(event.offset()).requireFlow().openMailbox().remember(event.id());
+                pipeline.packing.close();
+            }
+        }
+        lacksIds = !entry.last();
+    }
+
+    void timedOut(PipelineEntry.TimedOut entry) {
+        PipelineInstance instance = pipeline.instance(entry.offset());
+        Invariant.check(
+                instance.requireFlow().wakeMs <= entry.dueMs(),
+                "no wait ends by %d",
+                entry.dueMs());
+        resolve(instance, entry.dueMs(), true, entry.atMs());
+    }
+
+    private void resolve(PipelineInstance instance, long wallMs, boolean limits, long atMs) {
+        boolean changed = false;
+        for (StageRun run : instance.runs) {
+            if (run != null && run.state == State.WAITING) {
+                takeMail(run, wallMs, atMs);
+                if (limits && run.state == State.WAITING && run.dueMs > 0 && run.dueMs <= wallMs) {
+                    expire(run, atMs);
+                }
+                changed |= run.state != State.WAITING;
+            }
+        }
+        if (changed) {
+            pipeline.goOn(instance, atMs);
+        }
+    }
+
+    private void takeMail(StageRun run, long wallMs, long atMs) {
+        int wait = run.instance.graph.flow.bit(run.stage);
+        List<Mail> all = run.instance.requireFlow().mail();
+        Mail mail =
+                all.stream()
+                        .filter(kept -> kept.isFreeFor(wait) && kept.dueMs <= wallMs)
+                        .findFirst()
+                        .orElse(null);
+        if (mail != null && mail.truncated) {
+            all.remove(mail);
+            payloads.release(mail.blob);
+            fail(run, atMs, TimelineNote.AWAITED_EVENT_NOT_KEPT);
+        } else if (mail != null) {
+            mail.takenBy = wait;
+            run.absent =
+                    Objects.requireNonNull(run.spec().await()).continues() ? WITHOUT_TIMEOUT : 0;
+            complete(run, atMs);
+        }
+    }
+
+    private void expire(StageRun run, long atMs) {
+        List<String> types = Objects.requireNonNull(run.spec().await()).types();
+        if (types.isEmpty()) {
+            complete(run, atMs);
+        } else if (run.spec().await().continues()) {
+            run.absent = WITHOUT_EVENT;
+            complete(run, atMs);
+        } else {
+            // Many instances may expire at once, so they share the text.
+            fail(
+                    run,
+                    atMs,
+                    TimelineNote.shorten(
+                                    "no " + String.join(" or ", types) + " within the time limit")
+                            .intern());
+        }
+    }
+
+    private void complete(StageRun run, long atMs) {
+        pipeline.change(run, State.DONE);
+        pipeline.queue(run).done++;
+        pipeline.instances.note(
+                run.instance,
+                run.ended(TimelineNote.Kind.DONE, atMs, Math.max(0, atMs - run.sinceMs), ""));
+    }
+
+    private void fail(StageRun run, long atMs, String reason) {
+        pipeline.endAttempt(run, atMs, Math.max(0, atMs - run.sinceMs), reason);
+        pipeline.failures.giveUp(run, atMs, reason);
+    }
+
+    /** Frees the event of a wait that runs again, or drops it so that the wait needs a new one. */
+    void rewind(PipelineInstance instance, int stage, boolean drop) {
+        int wait = instance.graph.flow.bit(stage);
+        for (Mail mail : wait == 0 ? List.<Mail>of() : List.copyOf(instance.requireFlow().mail())) {
+            if (mail.takenBy == wait) {
+                mail.takenBy = 0;
+                if (drop) {
+                    instance.requireFlow().mail().remove(mail);
+                    payloads.release(mail.blob);
+                }
+            }
+        }
+    }
+}
