@@ -187,7 +187,7 @@ final class DeadLetterPublisher {
     }
 
     private boolean losesTimestamp(PublishDeadLetter letter) {
-        var target = partition.post().metadata().stream(letter.target().stream());
+        var target = partition.metadata().stream(letter.target().stream());
         return services.route().deletesByAge(letter.target())
                 || (target != null && target.spec().timestamps().broker());
     }

@@ -95,8 +95,7 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
 
     /** Copied progress lacks the delays of the messages below its head. */
     static boolean mayBeCopied(StreamController partition) {
-        SchemaObject.StreamInfo stream =
-                partition.post().metadata().stream(partition.place().stream());
+        SchemaObject.StreamInfo stream = partition.metadata().stream(partition.place().stream());
         return stream != null && (stream.spec().isMirror() || stream.copy().promotedFrom() != null);
     }
 

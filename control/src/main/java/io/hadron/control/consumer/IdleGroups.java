@@ -21,7 +21,7 @@ final class IdleGroups {
         }
         StreamController partition = controller.partition();
         for (SchemaObject.GroupInfo group :
-                partition.post().metadata().groupsOf(partition.place().stream())) {
+                partition.metadata().groupsOf(partition.place().stream())) {
             GroupReport report = controller.machine().report(group.id());
             if (report == null || report.needsLeader()) {
                 return 0;

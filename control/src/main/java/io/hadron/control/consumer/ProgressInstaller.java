@@ -302,7 +302,7 @@ public record ProgressInstaller(
     }
 
     private MetadataView view() {
-        return partition.post().metadata();
+        return partition.metadata();
     }
 
     private static <T> @Nullable T parse(ProgressEntry entry, Supplier<T> parser, Reply<?> reply) {

@@ -154,7 +154,7 @@ public final class ProgressReader {
 
     /** Returns 0 unless the group has the tasks of a source connector. */
     private long sourceCreatedMs(SchemaObject group) {
-        MetadataView view = partition.post().metadata();
+        MetadataView view = partition.metadata();
         return Owned.part(group.ref().name()) == Owned.TASKS
                         && view.featureLevel() >= FeatureLevel.SURVIVAL
                         && view.object(Owned.ownerOrSelf(group.ref()))

@@ -146,6 +146,6 @@ public record StateCalls(StreamController partition, @Nullable ConsumerControlle
     }
 
     private MetadataView metadata() {
-        return partition.post().metadata();
+        return partition.metadata();
     }
 }

@@ -146,7 +146,7 @@ final class ReplicaLifecycle {
             return;
         }
         partition.rest().setMissedPeers(false);
-        ControlGroup group = partition.post().metadata().controlGroup(new ControlGroupId(id));
+        ControlGroup group = partition.metadata().controlGroup(new ControlGroupId(id));
         ConsumerController consumers = partitions.consumersOf(id);
         for (NodeId peer : group == null ? List.<NodeId>of() : group.holders()) {
             boolean up = streamServices.logs().peers().isUp(peer);

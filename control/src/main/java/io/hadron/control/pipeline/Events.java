@@ -232,7 +232,7 @@ final class Events {
             List<RecordHeader> headers = headers(output, record, input.place());
             if (output.letter() != null
                     && size(record) > input.maxRecordBytes()
-                    && input.post().metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
+                    && input.metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
                 headers.add(header(ReservedHeaders.LETTER_COMPRESSED, true));
             }
             UUID work = output.work();

@@ -87,7 +87,7 @@ public final class PipelineDriver implements LogMachine {
 
     @Override
     public @Nullable String describe(ObjectId reader) {
-        PipelineInfo pipeline = partition.post().metadata().pipeline(reader);
+        PipelineInfo pipeline = partition.metadata().pipeline(reader);
         return pipeline == null ? null : "the pipeline " + pipeline.name();
     }
 

@@ -67,7 +67,7 @@ public final class PipelineTerm {
 
     /** Returns the pipelines of the schema that read the partition. */
     public static List<PipelineInfo> defined(StreamController partition) {
-        return partition.post().metadata().pipelines().stream()
+        return partition.metadata().pipelines().stream()
                 .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
                 .toList();
     }

@@ -115,7 +115,7 @@ final class PipelineWriter {
     }
 
     MetadataView metadata() {
-        return partition.post().metadata();
+        return partition.metadata();
     }
 
     boolean isEnded() {

@@ -35,7 +35,7 @@ public final class ScheduleCopies {
         List<ProducerRecord.Batch> events = ScheduleEvents.committed(schedule, partition);
         ScheduleState.Builder state =
                 ScheduleState.newBuilder()
-                        .setIdentity(ScheduleEvents.identity(partition.post().metadata(), schedule))
+                        .setIdentity(ScheduleEvents.identity(partition.metadata(), schedule))
                         .setPartitions(schedule.partitions())
                         .setSettledMs(
                                 events.isEmpty()

@@ -120,8 +120,7 @@ public final class ScheduleDriver {
         int sequence = sent == null ? 0 : sent.last().nextSequence();
         Payload payload =
                 new HeapPayload(
-                        ScheduleEvents.batch(
-                                partition.post().metadata(), schedule, due, sequence, nowMs));
+                        ScheduleEvents.batch(partition.metadata(), schedule, due, sequence, nowMs));
         BatchInfo batch =
                 BatchInfo.idempotent(
                         1, payload.size(), nowMs, ScheduleEvents.producerId(schedule), 0, sequence);

@@ -52,7 +52,7 @@ final class Admission {
         this.partition = partition;
         this.machine = machine;
         this.clock = clock;
-        machine.noteNextProducerId(partition.post().metadata().nextProducerId());
+        machine.noteNextProducerId(partition.metadata().nextProducerId());
     }
 
     void admit(ProduceCall call) {
@@ -230,8 +230,8 @@ final class Admission {
                         call.batch(), call.isMisplaced(partition.spec()), end, clock.millis());
         if (outcome instanceof AppendOutcome.NotAppended refused
                 && refused.reason() == AppendRefusal.UNKNOWN_PRODUCER
-                && partition.post().metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
-            machine.noteNextProducerId(partition.post().metadata().nextProducerId());
+                && partition.metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
+            machine.noteNextProducerId(partition.metadata().nextProducerId());
             outcome =
                     machine.admitResumed(
                             call.batch(),

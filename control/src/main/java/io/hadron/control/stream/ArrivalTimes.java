@@ -40,7 +40,7 @@ final class ArrivalTimes {
         StreamSpec spec = partition.spec();
         return BatchTimes.isUndated(givenMs)
                 && (spec.isDense() || spec.retention().time() != null)
-                && partition.post().metadata().featureLevel() >= FeatureLevel.FROM_KAFKA;
+                && partition.metadata().featureLevel() >= FeatureLevel.FROM_KAFKA;
     }
 
     static void reportNew(StreamController partition, ProduceCall call) {

@@ -105,7 +105,7 @@ public final class Compaction implements LogCleaning.Listener {
      * learn them.
      */
     public void tick() {
-        if (partition.post().metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
+        if (partition.metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
             machine.keepLastRecord();
         }
         CopyTables copy = partition.tables().copy();
@@ -142,8 +142,7 @@ public final class Compaction implements LogCleaning.Listener {
      * Returns the control group if this replica leads it, and the metadata are of the same term.
      */
     private @Nullable ControlGroup ledGroup() {
-        ControlGroup group =
-                partition.post().metadata().controlGroup(new ControlGroupId(log.group()));
+        ControlGroup group = partition.metadata().controlGroup(new ControlGroupId(log.group()));
         return partition.isServing() && group != null && group.term() == log.term() ? group : null;
     }
 
@@ -212,7 +211,7 @@ public final class Compaction implements LogCleaning.Listener {
 
     /** True if the feature level lets replicas and groups keep track of removed tombstones. */
     public boolean countsTombstones() {
-        return partition.post().metadata().featureLevel() >= FeatureLevel.SURVIVAL;
+        return partition.metadata().featureLevel() >= FeatureLevel.SURVIVAL;
     }
 
     /** Stores the offsets of tombstones before the write that removes them. */
@@ -242,7 +241,7 @@ public final class Compaction implements LogCleaning.Listener {
      */
     private long unreadFrom() {
         PartitionListener readers = partition.watchers().listener();
-        return partition.post().metadata().pipelines().stream()
+        return partition.metadata().pipelines().stream()
                 .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
                 .filter(pipeline ->
                         !pipeline.spec().triggers().isEmpty() || pipeline.spec().findsByKey())

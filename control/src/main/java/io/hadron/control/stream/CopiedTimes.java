@@ -104,7 +104,7 @@ public final class CopiedTimes {
     void committed(long end) {
         while (!uncommitted.isEmpty() && uncommitted.element().offset < end) {
             Event event = uncommitted.remove();
-            if (partition.post().metadata().featureLevel() >= FeatureLevel.SURVIVAL) {
+            if (partition.metadata().featureLevel() >= FeatureLevel.SURVIVAL) {
                 store(event);
             }
         }

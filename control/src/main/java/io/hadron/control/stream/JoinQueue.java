@@ -151,7 +151,7 @@ final class JoinQueue {
                         .setAdds(first.claim().adds())
                         .setTerm(partition.log().term())
                         .setTicket(lastTicket)
-                        .setMetadataVersion(partition.post().metadata().version());
+                        .setMetadataVersion(partition.metadata().version());
         KafkaMarker last = partition.transactions().lastMarkers().of(producerId);
         if (last != null) {
             join.setLast(KafkaEnds.message(last));

@@ -74,7 +74,7 @@ public final class KafkaParticipant {
     }
 
     private boolean mayOwn(String transactionalId, ProducerEpoch producer) {
-        SchemaObject.StreamInfo stream = partition.post().metadata().stream(TransactionStream.NAME);
+        SchemaObject.StreamInfo stream = partition.metadata().stream(TransactionStream.NAME);
         // This node may not have heard of a new stream yet.
         return TransactionIds.isKafka(producer.id())
                 && (stream == null

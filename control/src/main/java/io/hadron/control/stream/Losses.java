@@ -47,8 +47,7 @@ public final class Losses {
 
     private List<LogLoss> of(ControlGroupKind kind) {
         PartitionPlace place = partition.place();
-        ControlGroup group =
-                partition.post().metadata().controlGroup(kind, place.stream(), place.index());
+        ControlGroup group = partition.metadata().controlGroup(kind, place.stream(), place.index());
         return group == null ? List.of() : group.losses();
     }
 

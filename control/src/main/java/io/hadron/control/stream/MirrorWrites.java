@@ -62,7 +62,7 @@ public final class MirrorWrites {
             StreamController partition, ByteString lineage, boolean byLink) {
         PartitionPlace place = partition.place();
         // The metadata know before the shard that a new mirror has taken the kind of its source.
-        SchemaObject.StreamInfo stream = partition.post().metadata().stream(place.stream());
+        SchemaObject.StreamInfo stream = partition.metadata().stream(place.stream());
         boolean dense = (stream == null ? partition.spec() : stream.spec()).isDense();
         try {
             if (dense == (Lineage.decode(lineage.toByteArray()) != null)) {
@@ -84,7 +84,7 @@ public final class MirrorWrites {
     static @Nullable Failure importRefusal(StreamController partition, boolean byLink) {
         PartitionPlace place = partition.place();
         // The metadata know of a promotion before the shard does.
-        SchemaObject.StreamInfo stream = partition.post().metadata().stream(place.stream());
+        SchemaObject.StreamInfo stream = partition.metadata().stream(place.stream());
         MirrorSpec mirror = stream == null ? null : stream.spec().mirror();
         if (stream == null || mirror == null || !partition.log().isMirrorTerm()) {
             return Failures.of(

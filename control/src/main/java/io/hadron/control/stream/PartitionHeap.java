@@ -47,7 +47,7 @@ public final class PartitionHeap {
     }
 
     private long heapBytes() {
-        MetadataView view = partition.post().metadata();
+        MetadataView view = partition.metadata();
         if (view.version() != version) {
             version = view.version();
             smallestHeap = partition.log().sizes().heapBytes();

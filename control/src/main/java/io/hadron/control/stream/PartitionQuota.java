@@ -14,15 +14,15 @@ record PartitionQuota(StreamController partition, DiskQuotas quotas) {
     }
 
     @Nullable Failure refusal(BooleanSupplier finishes) {
-        return quotas.refusal(partition.post().metadata(), partition.place().name(), finishes);
+        return quotas.refusal(partition.metadata(), partition.place().name(), finishes);
     }
 
     boolean isNearlyFull() {
-        return quotas.isNearlyFull(partition.post().metadata(), partition.place().name());
+        return quotas.isNearlyFull(partition.metadata(), partition.place().name());
     }
 
     void appended(int bytes) {
-        quotas.appended(partition.post().metadata(), partition.place().name(), bytes);
+        quotas.appended(partition.metadata(), partition.place().name(), bytes);
     }
 
     private boolean onlyDeletes(ProduceCall call) {

@@ -56,7 +56,7 @@ public final class PartitionRest {
     }
 
     private boolean isAboutToLead() {
-        MetadataView view = partition.post().metadata();
+        MetadataView view = partition.metadata();
         ControlGroup group = group(view, partition.log());
         return group != null
                 && partition.gaveUp() == null
@@ -116,13 +116,13 @@ public final class PartitionRest {
 
     /** Thread-safe. */
     public boolean isDormant() {
-        ControlGroup group = group(partition.post().metadata(), partition.log());
+        ControlGroup group = group(partition.metadata(), partition.log());
         return group != null && group.isDormant();
     }
 
     /** Returns true if the metadata name this node as the stand-in. Thread-safe. */
     public boolean isStandIn() {
-        MetadataView view = partition.post().metadata();
+        MetadataView view = partition.metadata();
         ControlGroup group = group(view, partition.log());
         return group != null
                 && Dormancy.isVacant(view, group)
@@ -143,7 +143,7 @@ public final class PartitionRest {
      * mark.
      */
     public boolean standsInWith(ReplicaLog log) {
-        ControlGroup group = isStandIn() ? group(partition.post().metadata(), log) : null;
+        ControlGroup group = isStandIn() ? group(partition.metadata(), log) : null;
         return group != null && agrees(log, group);
     }
 

@@ -82,7 +82,7 @@ public final class PartitionStart {
 
     private long stored() {
         ControlGroup group =
-                partition.spec().isDense() ? partition.post().metadata().controlGroup(id()) : null;
+                partition.spec().isDense() ? partition.metadata().controlGroup(id()) : null;
         return group == null ? 0 : group.start();
     }
 

@@ -57,10 +57,7 @@ public final class PartitionTier {
     }
 
     static @Nullable ControlGroup groupOf(StreamController partition) {
-        return partition
-                .post()
-                .metadata()
-                .controlGroup(new ControlGroupId(partition.log().group()));
+        return partition.metadata().controlGroup(new ControlGroupId(partition.log().group()));
     }
 
     static @Nullable TierRow storedRow(StreamController partition) {
@@ -233,7 +230,7 @@ public final class PartitionTier {
     }
 
     private List<TierGap> gaps() {
-        StreamInfo stream = partition.post().metadata().stream(partition.place().stream());
+        StreamInfo stream = partition.metadata().stream(partition.place().stream());
         return stream == null ? List.of() : stream.tier().gapsOf(partition.place().index());
     }
 
@@ -257,7 +254,7 @@ public final class PartitionTier {
 
     String folder() {
         if (folder.isEmpty()) {
-            MetadataView view = partition.post().metadata();
+            MetadataView view = partition.metadata();
             StreamInfo stream = view.stream(partition.place().stream());
             folder = stream == null ? "" : TierUse.folder(view, stream, partition.place().index());
         }

@@ -8,6 +8,7 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.share.Team;
 import io.hadron.control.tier.NodeTier;
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.Intent;
@@ -296,6 +297,11 @@ public final class StreamController {
      */
     public long endSince(long timeMs) {
         return serving.endSince(timeMs, log.committedEnd());
+    }
+
+    /** Returns the metadata as this node knows them now. Thread-safe. */
+    public MetadataView metadata() {
+        return services.post().metadata();
     }
 
     public TransactionPost post() {

@@ -219,8 +219,7 @@ final class TierChecks {
 
     boolean isSettled(long localBytes) {
         // The metadata know a new retention before the shard does.
-        SchemaObject.StreamInfo stream =
-                partition.post().metadata().stream(partition.place().stream());
+        SchemaObject.StreamInfo stream = partition.metadata().stream(partition.place().stream());
         Retention retention = (stream == null ? partition.spec() : stream.spec()).retention();
         LocalRetention local = retention.local();
         if (local == null || !hasRecordsBelow(Long.MAX_VALUE)) {

@@ -131,7 +131,7 @@ final class TierReads {
 
     /** The store's error may name its address and the files of other teams. */
     private String forReaders(String error) {
-        MetadataView view = partition.post().metadata();
+        MetadataView view = partition.metadata();
         boolean secured =
                 view.nodes().stream()
                         .anyMatch(node ->

@@ -21,12 +21,12 @@ record NodeSurroundings(StreamController partition, StreamClock clock) implement
 
     @Override
     public long metadataVersion() {
-        return partition.post().metadata().version();
+        return partition.metadata().version();
     }
 
     @Override
     public boolean exists(long group) {
-        return partition.post().metadata().controlGroup(new ControlGroupId(group)) != null;
+        return partition.metadata().controlGroup(new ControlGroupId(group)) != null;
     }
 
     @Override

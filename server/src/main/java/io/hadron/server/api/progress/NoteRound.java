@@ -39,9 +39,7 @@ final class NoteRound {
             StreamController partition, Consumer<Reply<Optional<MirrorCommand.Note>>> install)
             throws RequestFailure {
         SystemStreamUse.requireLevel(
-                partition.post().metadata(),
-                "copies of schedules and sources",
-                FeatureLevel.SURVIVAL);
+                partition.metadata(), "copies of schedules and sources", FeatureLevel.SURVIVAL);
         installs.add(
                 new Install(ShardCalls.ask(partition.shard(), install), new CompletableFuture<>()));
         return installs.getLast().result;

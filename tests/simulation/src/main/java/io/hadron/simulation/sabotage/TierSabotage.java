@@ -83,10 +83,7 @@ public final class TierSabotage {
     public static void retaining(PlantedBug bug, StreamController partition, boolean diskFull) {
         LocalRetention local = partition.spec().retention().local();
         ControlGroup group =
-                partition
-                        .post()
-                        .metadata()
-                        .controlGroup(new ControlGroupId(partition.log().group()));
+                partition.metadata().controlGroup(new ControlGroupId(partition.log().group()));
         if (bug == PlantedBug.TIER_TRIMS_UNSEEN
                 && group != null
                 && group.tier() != null
