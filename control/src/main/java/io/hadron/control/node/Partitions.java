@@ -4,6 +4,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.stream.DiskQuotas;
 import io.hadron.control.stream.PartitionStart;
+import io.hadron.control.stream.ReplicaTier;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.tier.NodeTier;
 import io.hadron.control.transaction.TransactionController;
@@ -81,7 +82,7 @@ public final class Partitions {
     void add(StreamController controller) {
         controller.rest().wakeBy(demand);
         controller.start().sendBy(starts);
-        controller.tierBy(tier);
+        ReplicaTier.attach(controller, tier);
         byGroup.put(controller.log().group(), controller);
         bySlot.put(slot(controller), controller);
         controller.setDiskFull(diskFull);

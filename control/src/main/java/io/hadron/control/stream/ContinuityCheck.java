@@ -6,7 +6,6 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.share.Team;
-import io.hadron.control.tier.TierAnswer;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.Fingerprint;
@@ -32,25 +31,11 @@ record ContinuityCheck(
 
     void start(TermCheck terms) {
         PartitionTier tier = partition.tier();
-        if (tier == null || tier.node() == null || proof.end() > partition.localFirst()) {
+        if (tier == null || proof.end() > partition.localFirst()) {
             check(terms);
-            return;
+        } else {
+            tier.withOrigins(() -> check(terms), reply::fail);
         }
-        // After a recovery, the log has other origins than the packs until it has loaded theirs.
-        TierReads reads = tier.reads();
-        reads.origins()
-                .load(answer -> {
-                    if (!partition.isServing()) {
-                        reply.fail(partition.notServing());
-                    } else if (answer instanceof TierAnswer.Found) {
-                        check(terms);
-                    } else {
-                        reads.judge(
-                                tier.first(),
-                                answer,
-                                result -> reply.fail(reads.failureOf(result)));
-                    }
-                });
     }
 
     private void check(TermCheck terms) {

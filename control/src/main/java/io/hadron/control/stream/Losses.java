@@ -30,7 +30,7 @@ public final class Losses {
     /** Whether this term has begun at an offset that the tier has given to another batch. */
     private boolean beganInTier;
 
-    private @Nullable TierRecall recall;
+    private PartitionTier.@Nullable Recall recall;
     private List<LogLoss> ofReaders = List.of();
 
     Losses(StreamController partition) {
@@ -67,10 +67,7 @@ public final class Losses {
                 tier != null
                         && !log.isMirrorTerm()
                         && log.terms().starts().getLast().offset() < tier.tierEnd();
-        recall =
-                tier == null || log.isMirrorTerm()
-                        ? null
-                        : TierRecall.due(partition, tier, beganInTier);
+        recall = tier == null || log.isMirrorTerm() ? null : tier.dueRecall(beganInTier);
     }
 
     void committed() {

@@ -2,20 +2,19 @@ package io.hadron.control.stream;
 
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
-import java.util.concurrent.Executor;
 
 /** Searches a time in the tier, and then on the disk. Shard thread only. */
-record OffsetForTime(
-        StreamController partition, Executor diskReads, long timeMs, Team team, Reply<Long> reply) {
+record OffsetForTime(StreamController partition, long timeMs, Team team, Reply<Long> reply) {
     /** Continues the search. All records below the offset are older. */
     void from(long searched) {
         PartitionTier tier = partition.tier();
         if (tier != null && partition.isTiered(next(searched))) {
             long tierEnd = tier.tierEnd();
-            tier.reads()
-                    .<Long>search(
-                            next(searched),
-                            (reads, packs, then) -> reads.offsetForTime(packs, team, timeMs, then),
+            tier.offsetForTime(
+                    next(searched),
+                    timeMs,
+                    team,
+                    Reply.of(
                             found -> {
                                 if (found < tierEnd) {
                                     answer(found);
@@ -23,12 +22,12 @@ record OffsetForTime(
                                     from(tierEnd);
                                 }
                             },
-                            reply::fail);
+                            reply::fail));
             return;
         }
         TimeSearch.start(
                 partition.log(),
-                diskReads,
+                partition.diskReads(),
                 timeMs,
                 found -> {
                     // A trim may have taken the record from the disk meanwhile.

@@ -34,7 +34,7 @@ final class PackUpload {
     private static final int MOST_ORIGINS = 40_000;
 
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final TierTerm term;
     private final NodeTier node;
     private final UploadTurns.Turn turn;
@@ -43,8 +43,7 @@ final class PackUpload {
     private long readyMs;
     private long sentBytes;
 
-    PackUpload(
-            StreamController partition, PartitionTier tier, TierTerm term, UploadTurns.Turn turn) {
+    PackUpload(StreamController partition, ReplicaTier tier, TierTerm term, UploadTurns.Turn turn) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;

@@ -19,7 +19,7 @@ record PartitionRead(
     boolean start(LogReader reader) {
         PartitionTier tier = partition.tier();
         return (tier != null && from < tier.localFirst())
-                ? tier.reads().read(this)
+                ? tier.read(this)
                 : reader.read(partition.log(), from, end, maxBytes, this);
     }
 
@@ -31,7 +31,7 @@ record PartitionRead(
             if (found instanceof ReadResult.Batches outdated) {
                 outdated.batches().forEach(batch -> batch.payload().release());
             }
-            boolean _ = tier.reads().read(this);
+            boolean _ = tier.read(this);
             return;
         }
         then.accept(

@@ -116,7 +116,7 @@ public final class PartitionRest {
 
     /** Thread-safe. */
     public boolean isDormant() {
-        ControlGroup group = group(partition.metadata(), partition.log());
+        ControlGroup group = partition.controlGroup();
         return group != null && group.isDormant();
     }
 

@@ -2,7 +2,6 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.ControlGroup;
@@ -10,7 +9,6 @@ import io.hadron.core.model.DataSize;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.partition.Intent;
-import io.hadron.core.tier.PackDamage;
 import io.hadron.core.tier.TierSettings;
 import io.hadron.storage.RetentionPolicy;
 import io.hadron.storage.Store;
@@ -127,19 +125,14 @@ final class PartitionTrims {
 
     private void delete(long mark, Reply<Long> reply) {
         PartitionTier tier = holder();
-        TierTerm term = tier == null ? null : tier.term();
+
         if (tier == null) {
             if (mark > partition.log().lowMark() || mark >= partition.log().committedEnd()) {
                 trimAsLeader(mark);
             }
             reply.answer(partition.firstBatchOffset());
-        } else if (term != null) {
-            term.deletions().before(allowed(mark), reply);
         } else {
-            reply.fail(
-                    partition.isServing()
-                            ? Failures.tierWait(partition.place(), PartitionTier.NO_URL)
-                            : partition.notServing());
+            tier.deleteBefore(mark, reply);
         }
     }
 
@@ -172,17 +165,9 @@ final class PartitionTrims {
     void trimAsLeader(long newLowMark) {
         if (partition.isServing()) {
             PartitionTier tier = holder();
-            trimTo(allowed(tier == null ? newLowMark : Math.min(newLowMark, intactEnd(tier))));
+            trimTo(allowed(tier == null ? newLowMark : Math.min(newLowMark, tier.intactEnd())));
             partition.watchers().wake();
         }
-    }
-
-    /** The disks may have the last good copy of a damaged pack's records. */
-    private long intactEnd(PartitionTier tier) {
-        PackDamage damage = tier.scrubbed();
-        return damage == null || damage.to() <= partition.log().lowMark()
-                ? tier.tierEnd()
-                : Math.max(tier.first(), damage.from());
     }
 
     /** Lowers a mark to the end of the batches that may leave the disk. */
@@ -213,13 +198,13 @@ final class PartitionTrims {
         if (!partition.hasNodeTier()) {
             return mark;
         }
-        ControlGroup group = PartitionTier.groupOf(partition);
+        ControlGroup group = partition.controlGroup();
         if (group != null && group.term() < partition.log().term()) {
             return 0; // tiering may have begun with the term that the metadata lack
         }
         partition.findTier();
         PartitionTier tier = holder();
-        return tier == null ? mark : tier.sighting().limit(mark);
+        return tier == null ? mark : tier.seenUpTo(mark);
     }
 
     /** Takes up a trim that was held back. */
@@ -255,7 +240,7 @@ final class PartitionTrims {
     void close() {
         PartitionTier tier = partition.tier();
         if (tier != null) {
-            tier.sighting().report(null);
+            tier.withdrawUnseen();
         }
     }
 

@@ -7,8 +7,9 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.share.Team;
-import io.hadron.control.tier.NodeTier;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.Intent;
@@ -16,9 +17,12 @@ import io.hadron.core.partition.IntentTable;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ProducerRecord;
 import io.hadron.core.replication.StopReason;
+import io.hadron.core.tier.TierRow;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.peer.TransactionMessage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +55,8 @@ public final class StreamController {
 
     private volatile StreamSpec spec;
     private @Nullable PartitionQuota quota;
-    private @Nullable NodeTier nodeTier;
+    private boolean hasNodeTier;
+    private @Nullable Supplier<PartitionTier> tierOpener;
     private @Nullable PartitionTier tier;
 
     /** Opens the partition from disk. It serves once its term is established. */
@@ -91,29 +96,48 @@ public final class StreamController {
         checkTier();
     }
 
-    /** Sets the node's tier before the first term; null = the node has none. */
-    public void tierBy(@Nullable NodeTier shared) {
-        nodeTier = shared;
+    /**
+     * Sets the source of the partition's tier, before the first term.
+     *
+     * @param configured whether the node has a {@code tier.url}
+     */
+    public void tierBy(boolean configured, Supplier<PartitionTier> opener) {
+        hasNodeTier = configured;
+        tierOpener = opener;
         findTier();
     }
 
     void findTier() {
         if (tier == null
-                && (spec.retention().isTiered() || PartitionTier.storedRow(this) != null)) {
-            tier = new PartitionTier(this, nodeTier, services.logs().diskReads());
+                && tierOpener != null
+                && (spec.retention().isTiered() || storedTierRow() != null)) {
+            tier = tierOpener.get();
             if (isServing()) {
                 tier.lead();
             }
         }
     }
 
+    @Nullable ControlGroup controlGroup() {
+        return metadata().controlGroup(new ControlGroupId(log.group()));
+    }
+
+    @Nullable TierRow storedTierRow() {
+        ControlGroup group = controlGroup();
+        return group == null ? null : group.tier();
+    }
+
+    Executor diskReads() {
+        return services.logs().diskReads();
+    }
+
     boolean hasNodeTier() {
-        return nodeTier != null;
+        return hasNodeTier;
     }
 
     void checkTier() {
         if (tier != null && isServing()) {
-            tier.checks().soon();
+            tier.checkSoon();
         }
     }
 
@@ -357,7 +381,7 @@ public final class StreamController {
      *     It fails if the tier does not answer in time, or is damaged
      */
     public void offsetForTime(long timeMs, Team team, Reply<Long> reply) {
-        new OffsetForTime(this, services.logs().diskReads(), timeMs, team, reply).from(0);
+        new OffsetForTime(this, timeMs, team, reply).from(0);
     }
 
     // ------------------------------------------------------------------ retention

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TierChecks {
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final Executor diskReads;
     private @Nullable ShardTimer timer;
     private boolean queued;
@@ -34,7 +34,7 @@ final class TierChecks {
     /** A survey, with the state for which it was made. */
     private record Result(LogSurvey survey, Retention retention, TierRow row, long localBytes) {}
 
-    TierChecks(StreamController partition, PartitionTier tier, Executor diskReads) {
+    TierChecks(StreamController partition, ReplicaTier tier, Executor diskReads) {
         this.partition = partition;
         this.tier = tier;
         this.diskReads = diskReads;
@@ -194,7 +194,7 @@ final class TierChecks {
      */
     boolean lacksRoom() {
         NodeTier node = tier.node();
-        ControlGroup group = PartitionTier.groupOf(partition);
+        ControlGroup group = partition.controlGroup();
         PartitionQuota quota = partition.quota();
         return node != null
                 && partition.spec().retention().isTiered()

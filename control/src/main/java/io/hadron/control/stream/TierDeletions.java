@@ -21,13 +21,13 @@ final class TierDeletions {
     private static final long PATIENCE_MS = 8_000;
 
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final TierTerm term;
     private boolean searching;
     private @Nullable PackCut kept;
     private @Nullable TierProblem problem;
 
-    TierDeletions(StreamController partition, PartitionTier tier, TierTerm term) {
+    TierDeletions(StreamController partition, ReplicaTier tier, TierTerm term) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;

@@ -24,12 +24,12 @@ final class TierHole {
     private static final Logger LOG = LoggerFactory.getLogger(TierHole.class);
 
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final TierTerm term;
     private @Nullable TierProblem problem;
     private boolean searching;
 
-    TierHole(StreamController partition, PartitionTier tier, TierTerm term) {
+    TierHole(StreamController partition, ReplicaTier tier, TierTerm term) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;

@@ -22,13 +22,13 @@ final class TierOrigins {
             new TierAnswer.Waiting<>("the ids of its records are being downloaded", false);
 
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final List<Consumer<TierAnswer<Boolean>>> waiting = new ArrayList<>(0);
     private long loadedTerm = -1;
     private long retryFromMs;
     private TierAnswer<Boolean> last = LOADING;
 
-    TierOrigins(StreamController partition, PartitionTier tier) {
+    TierOrigins(StreamController partition, ReplicaTier tier) {
         this.partition = partition;
         this.tier = tier;
     }

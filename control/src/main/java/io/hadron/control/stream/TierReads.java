@@ -35,13 +35,13 @@ final class TierReads {
     }
 
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final TierOrigins origins;
     private @Nullable TierProblem problem;
     private long problemAt;
     private boolean probing;
 
-    TierReads(StreamController partition, PartitionTier tier) {
+    TierReads(StreamController partition, ReplicaTier tier) {
         this.partition = partition;
         this.tier = tier;
         this.origins = new TierOrigins(partition, tier);
@@ -121,7 +121,7 @@ final class TierReads {
         if (hole == null) {
             return new ReadResult.TierWait(
                     tier.node() == null
-                            ? PartitionTier.NO_URL
+                            ? ReplicaTier.NO_URL
                             : "the pack of offset " + from + " is not known yet");
         }
         return hole.kind() == TierProblem.Kind.DAMAGED

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * replicas learn them, and the next leader goes on after the last note. New records wait until the
  * end. One instance serves one term. Shard thread only.
  */
-final class TierRecall {
+final class TierRecall implements PartitionTier.Recall {
     private static final Logger LOG = LoggerFactory.getLogger(TierRecall.class);
     private static final int READ_BYTES = 256 << 10;
 
@@ -38,7 +38,7 @@ final class TierRecall {
     private static final long BYTES_PER_NOTE = 256 << 20;
 
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final long term;
     private final long start;
     private final long end;
@@ -55,7 +55,7 @@ final class TierRecall {
     private volatile long damageEnd;
 
     private TierRecall(
-            StreamController partition, PartitionTier tier, long start, long next, long end) {
+            StreamController partition, ReplicaTier tier, long start, long next, long end) {
         this.partition = partition;
         this.tier = tier;
         this.term = partition.log().term();
@@ -67,7 +67,7 @@ final class TierRecall {
 
     /** Returns the recall that a new leader must begin or continue, or null. */
     static @Nullable TierRecall due(
-            StreamController partition, PartitionTier tier, boolean beganInTier) {
+            StreamController partition, ReplicaTier tier, boolean beganInTier) {
         ReplicaLog log = partition.log();
         RecallNote last = partition.tables().recalled();
         long survived = log.terms().beforeStarts(log.terms().starts().getLast().offset());
@@ -95,23 +95,25 @@ final class TierRecall {
                         end);
     }
 
-    /** Appends a gap that tells later leaders of this recall. */
-    void announceIn(ByteBuffer gap) {
+    @Override
+    public void announceIn(ByteBuffer gap) {
         append(gap, RecallNote.at(start, noted, end));
     }
 
-    /** Does so unless the padding or an earlier term has. */
-    void announce() {
+    @Override
+    public void announce() {
         if (partition.tables().recalled().end() < end) {
             announceIn(nextGap());
         }
     }
 
-    boolean isDone() {
+    @Override
+    public boolean isDone() {
         return done;
     }
 
-    Failure refusal() {
+    @Override
+    public Failure refusal() {
         return Failures.builder(
                         ErrorCode.UNAVAILABLE,
                         partition.place()
@@ -127,15 +129,16 @@ final class TierRecall {
                 .build();
     }
 
-    void committed() {
+    @Override
+    public void committed() {
         if (awaitsCommit) {
             awaitsCommit = false;
             partition.shard().execute(this::step);
         }
     }
 
-    /** One read or one note is under way at a time, which bounds the memory. */
-    void step() {
+    @Override
+    public void step() {
         ReplicaLog log = partition.log();
         if (!partition.isServing() || log.term() != term) {
             return;

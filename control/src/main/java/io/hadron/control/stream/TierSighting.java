@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TierSighting {
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private long seenEnd;
     private boolean looking;
 
-    TierSighting(StreamController partition, PartitionTier tier) {
+    TierSighting(StreamController partition, ReplicaTier tier) {
         this.partition = partition;
         this.tier = tier;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The work of a tiered partition's leader in one term. Shard thread only. */
 final class TierTerm {
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final NodeTier node;
     private final long number;
     private final TierRows rows;
@@ -29,7 +29,7 @@ final class TierTerm {
     private int closedSweeps;
     private long closedSweepMs;
 
-    TierTerm(StreamController partition, PartitionTier tier, NodeTier node, ControlGroup group) {
+    TierTerm(StreamController partition, ReplicaTier tier, NodeTier node, ControlGroup group) {
         this.partition = partition;
         this.tier = tier;
         this.node = node;

@@ -22,7 +22,7 @@ final class TierUploads {
     private static final int SMALL_PACK_INTERVALS = 10;
 
     private final StreamController partition;
-    private final PartitionTier tier;
+    private final ReplicaTier tier;
     private final TierTerm term;
     private final long inheritedEnd;
     private long pendingSinceMs = NEVER;
@@ -32,7 +32,7 @@ final class TierUploads {
     private int failures;
     private @Nullable TierProblem failure;
 
-    TierUploads(StreamController partition, PartitionTier tier, TierTerm term) {
+    TierUploads(StreamController partition, ReplicaTier tier, TierTerm term) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;

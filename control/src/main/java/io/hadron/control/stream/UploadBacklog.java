@@ -17,7 +17,7 @@ public final class UploadBacklog {
      * @param waits whether the copy waits already. It then goes on at half of the limit
      */
     public String obstacle(StreamController partition, boolean waits) {
-        PartitionTier tier = partition.tier();
+        ReplicaTier tier = partition.tier() instanceof ReplicaTier own ? own : null;
         TierTerm term = tier == null ? null : tier.term();
         LocalRetention local = partition.spec().retention().local();
         if (tier == null || term == null || local == null) {

@@ -47,7 +47,7 @@ public record VisibleRecords(StreamController partition) {
     public void hiddenFrom(long offset, Consumer<OptionalLong> then) {
         PartitionTier tier = partition.tier();
         if (tier != null && partition.isTiered(offset)) {
-            tier.reads().hiddenFrom(offset, then);
+            tier.hiddenFrom(offset, then);
         } else {
             then.accept(OptionalLong.of(hiddenFrom(offset)));
         }
@@ -60,7 +60,7 @@ public record VisibleRecords(StreamController partition) {
     public OptionalLong knownHiddenFrom(long offset) {
         PartitionTier tier = partition.tier();
         return tier != null && partition.isTiered(offset)
-                ? tier.reads().knownHiddenFrom(offset)
+                ? tier.knownHiddenFrom(offset)
                 : OptionalLong.of(hiddenFrom(offset));
     }
 

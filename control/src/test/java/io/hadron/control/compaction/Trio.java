@@ -20,6 +20,7 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.share.Shares;
 import io.hadron.control.stream.PartitionPlace;
+import io.hadron.control.stream.ReplicaTier;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
@@ -163,7 +164,8 @@ public final class Trio {
                                     new Shares(1 << 20),
                                     clock,
                                     new TrioPost(metadata())));
-            partition.tierBy(tier == null ? null : tier.open(Trio.this, this, metadata()));
+            ReplicaTier.attach(
+                    partition, tier == null ? null : tier.open(Trio.this, this, metadata()));
         }
 
         private boolean work() {
