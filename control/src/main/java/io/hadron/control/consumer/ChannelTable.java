@@ -6,7 +6,7 @@ import io.hadron.control.session.Feed;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.AttemptRange;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
@@ -41,7 +41,7 @@ public final class ChannelTable {
     private final LeadingMachine leader;
     private final Runnable wake;
     private final ReplicaLog log;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final GroupDirectory directory;
     private final TrafficObserver traffic;
     private final Consumer<ObjectId> onDeserted;
@@ -59,7 +59,7 @@ public final class ChannelTable {
     ChannelTable(
             LeadingMachine leader,
             ReplicaLog log,
-            StreamController partition,
+            ReadablePartition partition,
             GroupDirectory directory,
             TrafficObserver traffic,
             Consumer<ObjectId> onDeserted) {

@@ -13,7 +13,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.PartitionListener;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Shard thread only.
  */
 public final class ConsumerController implements LogListener, PartitionListener {
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final ReplicaLog log;
     private final GivenUpGroups givenUp;
     private final ConsumerJournal journal;
@@ -50,7 +50,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
     /** Opens the controller from disk and attaches it to its partition. */
     public ConsumerController(
             long group,
-            StreamController partition,
+            ReadablePartition partition,
             GroupDirectory directory,
             ConsumerServices services) {
         this.partition = partition;
@@ -272,7 +272,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return groups.leader.machine();
     }
 
-    public StreamController partition() {
+    public ReadablePartition partition() {
         return partition;
     }
 

@@ -5,7 +5,7 @@ import io.hadron.control.journal.LogMachine;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
@@ -26,7 +26,7 @@ final class ConsumerLeadership {
     private final List<LogMachine> machines;
     private final ConsumerJournal journal;
     private final GivenUpGroups givenUp;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final Shard shard;
     private final LeaderHints hints;
     private final BooleanSupplier leading;
@@ -55,7 +55,7 @@ final class ConsumerLeadership {
             List<LogMachine> machines,
             ConsumerJournal journal,
             GivenUpGroups givenUp,
-            StreamController partition,
+            ReadablePartition partition,
             LeaderHints hints,
             BooleanSupplier leading) {
         this.machines = machines;

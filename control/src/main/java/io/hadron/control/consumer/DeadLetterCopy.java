@@ -4,7 +4,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.DeadLetterOrigin;
 import io.hadron.core.model.Timestamps;
 import io.hadron.core.partition.TimestampWindow;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     id
  */
 record DeadLetterCopy(
-        StreamController partition,
+        ReadablePartition partition,
         String group,
         DeadLetterOrigin origin,
         Cut cut,

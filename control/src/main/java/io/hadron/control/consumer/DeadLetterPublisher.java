@@ -10,8 +10,8 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.ReadRules;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamClock;
-import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect.PublishDeadLetter;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ObjectId;
@@ -47,14 +47,14 @@ final class DeadLetterPublisher {
             StreamClock clock,
             Function<ObjectId, String> groupName) {}
 
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final long controllerGroup;
     private final Services services;
     private final Consumer<ConsumerInput> report;
     private final Map<ObjectId, LetterQueue> queues = new TreeMap<>();
 
     DeadLetterPublisher(
-            StreamController partition,
+            ReadablePartition partition,
             long controllerGroup,
             Services services,
             Consumer<ConsumerInput> report) {

@@ -5,7 +5,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.PartitionTier;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.ScreenedRecord;
@@ -34,7 +34,7 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
         if (report == null) {
             return;
         }
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         DelayedResponse.Builder page =
                 DelayedResponse.newBuilder().setCommittedEnd(partition.log().committedEnd());
         long unread = nextUnread(report, from);
@@ -73,7 +73,7 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
             GroupReport report,
             DelayedResponse.Builder page,
             Reply<DelayedResponse> reply) {
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         RecordLookup.read(
                 partition,
                 from,
@@ -94,7 +94,7 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
     }
 
     /** Copied progress lacks the delays of the messages below its head. */
-    static boolean mayBeCopied(StreamController partition) {
+    static boolean mayBeCopied(ReadablePartition partition) {
         SchemaObject.StreamInfo stream = partition.metadata().stream(partition.place().stream());
         return stream != null && (stream.spec().isMirror() || stream.copy().promotedFrom() != null);
     }

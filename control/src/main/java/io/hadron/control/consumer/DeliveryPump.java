@@ -7,7 +7,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.share.Team;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.DeliveryPlan;
 import io.hadron.core.consumer.GroupStatus;
@@ -30,7 +30,7 @@ final class DeliveryPump {
     private static final int MAX_RECORDS = 16_384;
 
     private final LeadingMachine leader;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final ChannelTable channels;
     private final ReadMemory memory;
     private final HeadLimit limit = new Limits();
@@ -51,7 +51,7 @@ final class DeliveryPump {
 
     DeliveryPump(
             LeadingMachine leader,
-            StreamController partition,
+            ReadablePartition partition,
             ChannelTable channels,
             ReadMemory memory,
             GroupDirectory directory,

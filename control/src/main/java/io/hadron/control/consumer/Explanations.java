@@ -3,7 +3,7 @@ package io.hadron.control.consumer;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.BlockedLane;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.OffsetFate;
@@ -87,7 +87,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
 
     private void explainKept(long offset, boolean withKey, Reply<ExplainResponse> reply) {
         OffsetFate fate = fateOf(offset);
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         if (fate == null) {
             reply.fail(
                     controller
@@ -130,7 +130,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
     }
 
     private ExplainResponse byRecord(RecordLookup.Found found, long offset, ExplainResponse plain) {
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         if (found.absent() && partition.isTiered(offset)) {
             return answer(
                     "FINISHED",
@@ -195,7 +195,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
             return;
         }
         BlockedKey.Builder key = figures.getBlockedKeysBuilder(index);
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         Consumer<Consumer<String>> lookup =
                 name ->
                         RecordLookup.find(
@@ -231,7 +231,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
     }
 
     private ExplainResponse describe(
-            OffsetFate fate, GroupInfo group, StreamController partition, long offset) {
+            OffsetFate fate, GroupInfo group, ReadablePartition partition, long offset) {
         IntentTable intents = partition.intents();
         return switch (fate) {
             case OffsetFate.Undecided _ -> undecided(intents.undecidedAt(offset));
@@ -306,7 +306,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
     }
 
     private ExplainResponse ahead(OffsetFate.AheadOfHead ahead, long offset) {
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         long transaction = obstacle(group, partition.intents(), ahead.head(), offset);
         return answer(
                 ahead.paused() ? "PAUSED" : "AHEAD",
@@ -334,7 +334,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                 intent == null ? 0 : intent.transaction());
     }
 
-    private static String recordsBetween(StreamController partition, long from, long to) {
+    private static String recordsBetween(ReadablePartition partition, long from, long to) {
         if (partition.isTiered(from)) {
             OptionalLong all = partition.visible().knownHiddenFrom(from);
             OptionalLong later = partition.visible().knownHiddenFrom(to);

@@ -1,6 +1,6 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.VisibleRecords;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.GroupReport;
@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /** Reports the unfinished work of the groups of a partition. Shard thread only. */
-record GroupBacklog(ConsumerMachine machine, StreamController partition) {
+record GroupBacklog(ConsumerMachine machine, ReadablePartition partition) {
     List<ObjectBacklog> count() {
         List<ObjectBacklog> all = new ArrayList<>();
         int index = partition.place().index();

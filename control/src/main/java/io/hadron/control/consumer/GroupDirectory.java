@@ -1,7 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.stream.PartitionPlace;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ObjectId;
@@ -25,7 +25,7 @@ public interface GroupDirectory extends DeadLetterRoute {
      * @param known groups that have begun already: their start offset is not looked up
      */
     void groupsOf(
-            StreamController partition, Collection<ObjectId> known, Consumer<ConsumerInput> then);
+            ReadablePartition partition, Collection<ObjectId> known, Consumer<ConsumerInput> then);
 
     /**
      * Messages were finished without a consumer. Counts them, and logs them if retention removed
@@ -34,7 +34,7 @@ public interface GroupDirectory extends DeadLetterRoute {
     void skipped(PartitionPlace place, ConsumerEffect.Skipped skipped);
 
     /** Returns why the tier has not told a group's start offset, or null. Shard thread. */
-    default @Nullable Failure startProblem(StreamController partition, ObjectId group) {
+    default @Nullable Failure startProblem(ReadablePartition partition, ObjectId group) {
         return null;
     }
 

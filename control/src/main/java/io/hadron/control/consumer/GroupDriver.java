@@ -5,7 +5,7 @@ import io.hadron.control.journal.LogMachine;
 import io.hadron.control.journal.StoredMachine;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.StoredBatch;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerEntry;
 import io.hadron.core.consumer.ConsumerEntryCodec;
@@ -34,7 +34,7 @@ final class GroupDriver implements LogMachine {
 
     private final StoredGroups stored = new StoredGroups();
     private final ConsumerJournal journal;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final GroupDirectory directory;
 
     private final Runnable onDefect;
@@ -47,7 +47,7 @@ final class GroupDriver implements LogMachine {
     GroupDriver(
             ConsumerJournal journal,
             GivenUpGroups givenUp,
-            StreamController partition,
+            ReadablePartition partition,
             GroupDirectory directory,
             ConsumerServices services,
             Runnable onDefect) {

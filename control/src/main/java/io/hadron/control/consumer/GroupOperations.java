@@ -2,7 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerOutcome;
 import io.hadron.core.consumer.GroupCounters;
@@ -195,7 +195,7 @@ public final class GroupOperations {
             long toleranceMs,
             long deadlineMs,
             LagSink then) {
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         long oldest = status.progress().oldestOutstanding();
         new ReadRules(partition)
                 .hiddenFrom(

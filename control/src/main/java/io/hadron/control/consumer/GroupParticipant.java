@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.Inquiry;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.TransactionOutbox;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerOutcome;
@@ -36,11 +36,11 @@ import java.util.Set;
 final class GroupParticipant {
     private final ReplicaLog log;
     private final LeadingMachine leader;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final TransactionOutbox outbox;
     private final Inquiry inquiry;
 
-    GroupParticipant(ReplicaLog log, LeadingMachine leader, StreamController partition) {
+    GroupParticipant(ReplicaLog log, LeadingMachine leader, ReadablePartition partition) {
         this.log = log;
         this.leader = leader;
         this.partition = partition;

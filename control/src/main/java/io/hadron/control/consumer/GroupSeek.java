@@ -2,7 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerLimits;
 import io.hadron.core.consumer.GroupReport;
@@ -240,7 +240,7 @@ public final class GroupSeek {
         if (report == null) {
             return;
         }
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         long head = report.head();
         ahead.removeIf(record -> !report.isUnscreened(record.offset()));
         GroupReport.Before before = report.before(target);

@@ -1,6 +1,6 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.HeadLimit;
 import io.hadron.core.model.ObjectId;
@@ -24,12 +24,12 @@ final class HeapLimit implements HeadLimit {
     private static final int LEAST_MESSAGES = 256;
 
     private final LeadingMachine leader;
-    private final StreamController partition;
+    private final ReadablePartition partition;
 
     private boolean waits;
     private long retries;
 
-    HeapLimit(LeadingMachine leader, StreamController partition) {
+    HeapLimit(LeadingMachine leader, ReadablePartition partition) {
         this.leader = leader;
         this.partition = partition;
     }

@@ -1,6 +1,6 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.model.DormantMark;
 import io.hadron.core.model.SchemaObject;
@@ -19,7 +19,7 @@ final class IdleGroups {
         if (!controller.channels().isEmpty()) {
             return 0;
         }
-        StreamController partition = controller.partition();
+        ReadablePartition partition = controller.partition();
         for (SchemaObject.GroupInfo group :
                 partition.metadata().groupsOf(partition.place().stream())) {
             GroupReport report = controller.machine().report(group.id());

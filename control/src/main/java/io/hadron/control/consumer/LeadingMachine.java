@@ -9,8 +9,8 @@ import io.hadron.control.shard.PendingEffects;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.Compaction;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamClock;
-import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerMachine;
@@ -52,7 +52,7 @@ final class LeadingMachine {
 
     private final StoredGroups stored;
     private final GivenUpGroups givenUp;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final ReplicaLog log;
     private final Shard shard;
     private final StreamClock clock;
@@ -88,7 +88,7 @@ final class LeadingMachine {
             ConsumerJournal journal,
             StoredGroups stored,
             GivenUpGroups givenUp,
-            StreamController partition,
+            ReadablePartition partition,
             ConsumerServices services,
             Performer performer) {
         this.stored = stored;

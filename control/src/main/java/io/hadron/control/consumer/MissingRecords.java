@@ -3,7 +3,7 @@ package io.hadron.control.consumer;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.proto.batch.BatchReader;
 import java.util.List;
@@ -15,13 +15,13 @@ final class MissingRecords {
     private static final int READ_BYTES = 64 << 10;
     private static final long RETRY_MS = 50;
 
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final OffsetRanges wanted;
     private final Reply<OffsetRanges> reply;
     private final OffsetRanges.Builder found = OffsetRanges.builder();
     private int range;
 
-    MissingRecords(StreamController partition, OffsetRanges wanted, Reply<OffsetRanges> reply) {
+    MissingRecords(ReadablePartition partition, OffsetRanges wanted, Reply<OffsetRanges> reply) {
         this.partition = partition;
         this.wanted = wanted;
         this.reply = reply;

@@ -4,7 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.KafkaLag;
@@ -34,7 +34,7 @@ public final class OffsetLags {
      * late; a caller without patience gets the age -1 if only the age is missing.
      */
     public void measure(
-            StreamController partition, long offset, long patienceMs, Reply<KafkaLag> reply) {
+            ReadablePartition partition, long offset, long patienceMs, Reply<KafkaLag> reply) {
         if (!partition.rest().hasFigures()) {
             reply.fail(partition.notServing());
             return;
@@ -69,7 +69,7 @@ public final class OffsetLags {
     }
 
     private void addAge(
-            StreamController partition,
+            ReadablePartition partition,
             long from,
             long deadlineMs,
             KafkaLag.Builder lag,
@@ -91,12 +91,12 @@ public final class OffsetLags {
                 });
     }
 
-    private static Failure unknown(StreamController partition) {
+    private static Failure unknown(ReadablePartition partition) {
         return Failures.tierWait(partition.place(), "the lag is not known yet");
     }
 
     private void written(
-            StreamController partition, long offset, long deadlineMs, LongConsumer then) {
+            ReadablePartition partition, long offset, long deadlineMs, LongConsumer then) {
         Place place = new Place(partition.log().group(), partition.intents().nextUnhidden(offset));
         Long known = writtenMs.get(place);
         if (known != null) {
@@ -115,7 +115,7 @@ public final class OffsetLags {
         }
     }
 
-    private void read(StreamController partition, Place place, LongConsumer then) {
+    private void read(ReadablePartition partition, Place place, LongConsumer then) {
         new OldestWritten(partition, clock)
                 .read(
                         ANY_GROUP,

@@ -4,7 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.batch.BatchTimes;
 import java.time.InstantSource;
@@ -22,11 +22,11 @@ final class OldestWritten {
 
     private record Known(long base, long last, long writtenMs, long askedMs) {}
 
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final InstantSource clock;
     private final Map<ObjectId, Known> byGroup = new HashMap<>();
 
-    OldestWritten(StreamController partition, InstantSource clock) {
+    OldestWritten(ReadablePartition partition, InstantSource clock) {
         this.partition = partition;
         this.clock = clock;
     }

@@ -5,7 +5,7 @@ import io.hadron.control.schedule.ScheduleCopies;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.KafkaOffsets;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.consumer.ConsumerInput;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch of the copy for which a link has read the progress, or {@link #RESTORE}
  */
 public record ProgressInstaller(
-        StreamController partition, @Nullable ConsumerController controller, long epoch) {
+        ReadablePartition partition, @Nullable ConsumerController controller, long epoch) {
     public static final long RESTORE = -1;
 
     private static final int RANGE_BYTES = 48;

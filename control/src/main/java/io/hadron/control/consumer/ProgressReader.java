@@ -6,7 +6,7 @@ import io.hadron.control.schedule.ScheduleEvents;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.GroupProgress;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads one page of the committed progress of a partition. Shard thread only. */
 public final class ProgressReader {
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final @Nullable ConsumerController controller;
     private final IntPredicate room;
     private final ProgressPage.Builder page = ProgressPage.newBuilder();
@@ -51,7 +51,7 @@ public final class ProgressReader {
      * @param room takes the bytes of an entry; false ends the page before that entry
      */
     public ProgressReader(
-            StreamController partition,
+            ReadablePartition partition,
             @Nullable ConsumerController controller,
             IntPredicate room) {
         this.partition = partition;
@@ -120,7 +120,7 @@ public final class ProgressReader {
         leader.afterCommit(page.build(), reply);
     }
 
-    static Failure starting(StreamController partition, String name) {
+    static Failure starting(ReadablePartition partition, String name) {
         return Failures.of(
                 ErrorCode.UNAVAILABLE,
                 Names.quoted(name) + " is starting on " + partition.place() + ", or was deleted");

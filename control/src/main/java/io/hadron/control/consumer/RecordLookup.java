@@ -5,7 +5,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.Failure;
@@ -35,12 +35,12 @@ final class RecordLookup {
     }
 
     /** Whether records may have been removed from the middle of the log. The tier removes none. */
-    static boolean mayLackRecords(StreamController partition) {
+    static boolean mayLackRecords(ReadablePartition partition) {
         return partition.spec().isEverCompacted() || partition.visible().mayHaveLost();
     }
 
     static void find(
-            StreamController partition,
+            ReadablePartition partition,
             long offset,
             Consumer<Found> then,
             Consumer<Failure> failed) {
@@ -61,7 +61,7 @@ final class RecordLookup {
      * below its start.
      */
     static void read(
-            StreamController partition,
+            ReadablePartition partition,
             long from,
             int maxBytes,
             Consumer<List<StoredBatch>> action,

@@ -2,7 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.WaitNotices;
 import io.hadron.core.consumer.DeliveryPlan;
 import io.hadron.core.consumer.GroupStatus;
@@ -33,12 +33,12 @@ final class StalledGroups {
     private record Deferred(DeliveryPlan plan, Failure cause) {}
 
     private final LeadingMachine leader;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final ChannelTable channels;
     private final Map<ObjectId, Stall> byGroup = new TreeMap<>();
     private final Map<ObjectId, Deferred> deferred = new TreeMap<>();
 
-    StalledGroups(LeadingMachine leader, StreamController partition, ChannelTable channels) {
+    StalledGroups(LeadingMachine leader, ReadablePartition partition, ChannelTable channels) {
         this.leader = leader;
         this.partition = partition;
         this.channels = channels;

@@ -6,7 +6,7 @@ import io.hadron.control.pipeline.StateImports;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.MirrorSpec;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The calls with which links and backups copy the pipelines of a partition. Shard thread only. */
-public record StateCalls(StreamController partition, @Nullable ConsumerController controller) {
+public record StateCalls(ReadablePartition partition, @Nullable ConsumerController controller) {
 
     /** A deposed leader may answer, in its term. */
     public void export(Team team, StateQuestion question, Reply<StatePage> reply) {

@@ -6,6 +6,7 @@ import io.hadron.control.courier.BatchCourier;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StartSearches;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.Dormancy;
@@ -72,7 +73,7 @@ public final class GroupDefinitions implements GroupDirectory {
 
     @Override
     public void groupsOf(
-            StreamController partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
+            ReadablePartition partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
         MetadataView view = metadata.get();
         for (GroupInfo group : view.groupsOf(partition.place().stream())) {
             GroupSettings settings = settings(view, group, partition.place());
@@ -95,7 +96,7 @@ public final class GroupDefinitions implements GroupDirectory {
      * counter, so the larger id is the newer one.
      */
     private static StartPosition startOn(
-            MetadataView view, StreamController partition, GroupInfo group) {
+            MetadataView view, ReadablePartition partition, GroupInfo group) {
         boolean added = partition.log().group() > group.id().value();
         return added
                 ? new StartPosition.First()
@@ -103,12 +104,12 @@ public final class GroupDefinitions implements GroupDirectory {
     }
 
     @Override
-    public @Nullable Failure startProblem(StreamController partition, ObjectId group) {
+    public @Nullable Failure startProblem(ReadablePartition partition, ObjectId group) {
         return starts.problem(partition, group);
     }
 
     private void resolveStart(
-            StreamController partition, ObjectId group, StartPosition start, Consumer<Long> then) {
+            ReadablePartition partition, ObjectId group, StartPosition start, Consumer<Long> then) {
         long low = partition.firstOffset();
         long end = partition.log().committedEnd();
         switch (start) {

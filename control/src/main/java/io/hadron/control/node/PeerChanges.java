@@ -3,7 +3,7 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -93,7 +93,7 @@ final class PeerChanges {
 
     private boolean skipsDormant(ReplicaLog log) {
         ConsumerController consumers = partitions.peekConsumers(log.group());
-        StreamController partition =
+        ReadablePartition partition =
                 consumers == null ? partitions.peek(log.group()) : consumers.partition();
         if (partition == null || log.isInUse() || !partition.rest().isDormant()) {
             return false;

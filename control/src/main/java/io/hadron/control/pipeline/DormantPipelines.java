@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.DormantMark;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Says whether the pipelines of a partition can do without a leader, and has their figures then.
  * Shard thread only.
  */
-public record DormantPipelines(PipelineDriver driver, StreamController partition) {
+public record DormantPipelines(PipelineDriver driver, ReadablePartition partition) {
     /** Returns the wall time at which a leader has work again; 0 if it has some now. */
     public long idleUntilMs() {
         PipelineTerm term = driver.term();

@@ -3,7 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.shard.Sha256;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.PartitionPlace;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.pipeline.model.InputEvent;
@@ -220,7 +220,7 @@ final class Events {
             OutputLane.Batch batch,
             List<ByteBuffer> payloads,
             ProducerStamp producer,
-            StreamController input,
+            ReadablePartition input,
             long nowMs,
             ByteBuffer room) {
         BatchBuilder builder = BUILDER.get().begin(room);

@@ -4,7 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchReader;
@@ -43,7 +43,7 @@ final class InputReader {
 
     private final ObjectId id;
     private final PipelineWriter writer;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final Receiver receiver;
     private boolean busy;
 

@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 
 /**
  * Orders an event of one partition against the triggers of another. Partitions tell each other
@@ -11,12 +11,12 @@ final class InputTimes {
     /** Clocks may run at rates that differ by this share. */
     private static final int DRIFT = 16;
 
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final EndTimes appended = new EndTimes();
     private final EndTimes readable = new EndTimes();
     private boolean watching;
 
-    InputTimes(StreamController partition) {
+    InputTimes(ReadablePartition partition) {
         this.partition = partition;
     }
 

@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.VisibleRecords;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamingText;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Reports the unfinished work of the pipelines of a partition. Shard thread only. */
-record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
+record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
     List<ObjectBacklog> count() {
         List<ObjectBacklog> all = new ArrayList<>();
         for (ObjectId id : pipelines.ids()) {
@@ -33,7 +33,7 @@ record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
     }
 
     /** Returns the records of the input that a pipeline has not looked at. */
-    static long lag(PipelineView view, StreamController partition) {
+    static long lag(PipelineView view, ReadablePartition partition) {
         VisibleRecords visible = partition.visible();
         long hidden =
                 visible.knownHiddenFrom(view.head())
@@ -47,7 +47,7 @@ record PipelineBacklog(PipelinesView pipelines, StreamController partition) {
     }
 
     /** Whether the lag is only an upper bound, because the tier has not answered yet. */
-    static boolean isBound(PipelineView view, StreamController partition) {
+    static boolean isBound(PipelineView view, ReadablePartition partition) {
         return partition.isTiered(view.head())
                 && partition.visible().knownHiddenFrom(view.head()).isEmpty();
     }

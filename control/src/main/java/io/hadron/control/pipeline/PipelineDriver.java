@@ -3,7 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.journal.LogMachine;
 import io.hadron.control.journal.StoredMachine;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class PipelineDriver implements LogMachine {
     private final StoredPipelines stored;
     private final ConsumerJournal journal;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final PipelineServices services;
     private final Consumer<RuntimeException> onDefect;
     private @Nullable PipelineTerm term;
@@ -35,7 +35,7 @@ public final class PipelineDriver implements LogMachine {
      */
     public PipelineDriver(
             ConsumerJournal journal,
-            StreamController partition,
+            ReadablePartition partition,
             PipelineServices services,
             Consumer<RuntimeException> onDefect) {
         this.journal = journal;

@@ -3,8 +3,8 @@ package io.hadron.control.pipeline;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadRules;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StartSearches;
-import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
@@ -168,7 +168,7 @@ public final class PipelineOperations {
     }
 
     private PipelineFigures figures(ObjectId id, PipelineView view) {
-        StreamController partition = writer.partition;
+        ReadablePartition partition = writer.partition;
         long now = writer.nowMs();
         writer.step(new PipelineInput.EndBackOffs(id, now));
         return PipelineWire.figures(view, now)

@@ -5,7 +5,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.MachineDeadline;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
@@ -53,7 +53,7 @@ public final class PipelineTerm {
 
     private final PipelineWriter writer;
     private final PipelineMachine machine;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final TaskReports reports;
     private final OutputSender outputs;
     private final LogCompactor compactor;
@@ -66,7 +66,7 @@ public final class PipelineTerm {
     private long deadlineMs;
 
     /** Returns the pipelines of the schema that read the partition. */
-    public static List<PipelineInfo> defined(StreamController partition) {
+    public static List<PipelineInfo> defined(ReadablePartition partition) {
         return partition.metadata().pipelines().stream()
                 .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
                 .toList();
@@ -81,7 +81,7 @@ public final class PipelineTerm {
     PipelineTerm(
             ConsumerJournal journal,
             StoredPipelines stored,
-            StreamController partition,
+            ReadablePartition partition,
             PipelineServices services,
             Consumer<RuntimeException> onDefect) {
         this.partition = partition;

@@ -4,7 +4,7 @@ import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.PendingEffects;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.decide.PipelineEffect;
@@ -33,7 +33,7 @@ final class PipelineWriter {
     private static final long HOLD_MS = 5;
 
     final PipelinesView view;
-    final StreamController partition;
+    final ReadablePartition partition;
     final PipelineServices services;
     final PayloadCache payloads;
     final LargePayloads large;
@@ -70,7 +70,7 @@ final class PipelineWriter {
     PipelineWriter(
             ConsumerJournal journal,
             StoredPipelines stored,
-            StreamController partition,
+            ReadablePartition partition,
             PipelineServices services,
             Consumer<RuntimeException> onDefect,
             Performer performer) {

@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Ordering;
@@ -45,7 +45,7 @@ final class StartPump implements InputReader.Receiver {
 
     private final ObjectId id;
     private final PipelineWriter writer;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final Deque<Events.Found> found = new ArrayDeque<>();
 
     /** The offsets of the records between the found events that matched no trigger. */

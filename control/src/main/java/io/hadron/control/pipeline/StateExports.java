@@ -5,7 +5,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.pipeline.PipelineMachine;
@@ -269,7 +269,7 @@ public final class StateExports {
         session.calls.fail(why);
     }
 
-    public static StateSummary.Builder summary(PipelineView view, StreamController partition) {
+    public static StateSummary.Builder summary(PipelineView view, ReadablePartition partition) {
         PipelineView.CopySummary work = view.copySummary();
         long firstOffset = partition.firstOffset();
         StateSummary.Builder summary = StateSummary.newBuilder().setLowMark(firstOffset);

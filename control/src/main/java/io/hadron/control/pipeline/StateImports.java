@@ -2,7 +2,7 @@ package io.hadron.control.pipeline;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectId;
@@ -77,7 +77,7 @@ public final class StateImports {
 
     /** Tells whether the pipeline gets its state from a link or a restore, and so must not run. */
     public static boolean follows(
-            StreamController partition, SchemaObject.@Nullable PipelineInfo pipeline) {
+            ReadablePartition partition, SchemaObject.@Nullable PipelineInfo pipeline) {
         return partition.spec().mirror() instanceof MirrorSpec.Restored
                 || (pipeline != null && pipeline.mirror());
     }

@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.partition.Intent;
 import io.hadron.proto.TransactionIds;
 import java.util.Objects;
@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 final class TransactionHold {
     private static final long PATIENCE_MS = 2_000;
 
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private @Nullable Intent intent;
     private long sinceMs;
 
-    TransactionHold(StreamController partition) {
+    TransactionHold(ReadablePartition partition) {
         this.partition = partition;
     }
 

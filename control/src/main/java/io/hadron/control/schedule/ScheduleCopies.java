@@ -1,7 +1,6 @@
 package io.hadron.control.schedule;
 
-import io.hadron.control.stream.CopiedTimes;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.model.Cron;
 import io.hadron.core.model.Range;
@@ -24,14 +23,13 @@ public final class ScheduleCopies {
     private ScheduleCopies() {}
 
     /** Returns the time up to which the schedule's originals have settled all times, or 0. */
-    static long settledMs(ScheduleInfo schedule, StreamController partition) {
+    static long settledMs(ScheduleInfo schedule, ReadablePartition partition) {
         return Math.max(
-                schedule.lineage().settledMs(),
-                CopiedTimes.lastMs(partition, schedule.ref().name()));
+                schedule.lineage().settledMs(), partition.copiedDueMs(schedule.ref().name()));
     }
 
     /** Reads the committed state in the schedule's partition. */
-    public static ProgressEntry read(ScheduleInfo schedule, StreamController partition) {
+    public static ProgressEntry read(ScheduleInfo schedule, ReadablePartition partition) {
         List<ProducerRecord.Batch> events = ScheduleEvents.committed(schedule, partition);
         ScheduleState.Builder state =
                 ScheduleState.newBuilder()
@@ -63,7 +61,10 @@ public final class ScheduleCopies {
      * @throws IllegalArgumentException if the entry is malformed
      */
     public static MirrorCommand.ScheduleCopied note(
-            ProgressEntry entry, ScheduleInfo copy, StreamInfo mirror, StreamController partition) {
+            ProgressEntry entry,
+            ScheduleInfo copy,
+            StreamInfo mirror,
+            ReadablePartition partition) {
         ScheduleState state = entry.getDetails().getSchedule();
         List<ScheduleSpec.Period> periods =
                 state.getPeriodsList().stream().map(ScheduleCopies::decode).toList();

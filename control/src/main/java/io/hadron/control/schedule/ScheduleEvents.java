@@ -1,7 +1,7 @@
 package io.hadron.control.schedule;
 
 import io.hadron.control.stream.CopiedTimes;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ControlGroup;
@@ -59,7 +59,8 @@ public final class ScheduleEvents {
     }
 
     /** Returns the latest committed events that this schedule has appended, oldest first. */
-    static List<ProducerRecord.Batch> committed(ScheduleInfo schedule, StreamController partition) {
+    static List<ProducerRecord.Batch> committed(
+            ScheduleInfo schedule, ReadablePartition partition) {
         ProducerRecord sent = partition.producer(producerId(schedule));
         long end = partition.log().committedEnd();
         return sent == null

@@ -63,10 +63,8 @@ public final class CopiedTimes {
         return times.committed.isEmpty() ? null : times;
     }
 
-    /** Returns the due time of a schedule's last copied and committed event, or 0. */
-    public static long lastMs(StreamController partition, String schedule) {
-        CopiedTimes times = partition.tables().times();
-        return times == null ? 0 : times.committed.getOrDefault(schedule, 0L);
+    long lastMs(String schedule) {
+        return committed.getOrDefault(schedule, 0L);
     }
 
     /** Registers a copied batch. */

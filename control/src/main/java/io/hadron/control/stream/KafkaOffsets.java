@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The ends of a serving partition as Kafka's protocol names them. Shard thread only. */
-public record KafkaOffsets(StreamController partition) {
+public record KafkaOffsets(ReadablePartition partition) {
     /** The term of a request that names none. */
     public static final long ANY_TERM = -1;
 

@@ -146,7 +146,7 @@ final class PartitionTrims {
         }
         if (partition.isServing() && partition.place().name().equals(SystemStreams.EVENTS)) {
             // The last record tells the next leader where to continue.
-            partition.trim(Math.min(from, partition.lastRecordOffset()), _ -> {});
+            partition.trim(Math.min(from, partition.visible().lastRecordOffset()), _ -> {});
             return;
         }
         trimAsLeader(from);

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** The rules that all readers of a partition follow at its tier. Shard thread only. */
-public record ReadRules(StreamController partition) {
+public record ReadRules(ReadablePartition partition) {
     /** The deadline of a caller that never waits for the tier. */
     public static final long AT_ONCE = Long.MIN_VALUE;
 

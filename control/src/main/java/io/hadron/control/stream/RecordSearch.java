@@ -27,7 +27,7 @@ final class RecordSearch {
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final KafkaOffsets offsets;
-    private final StreamController partition;
+    private final ReadablePartition partition;
     private final Reply<Found> reply;
     private final Team team;
     private final long end;

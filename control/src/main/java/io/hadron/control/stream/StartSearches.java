@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class StartSearches {
     private static final long RETRY_MS = 500;
 
-    private record Key(StreamController partition, ObjectId reader) {}
+    private record Key(ReadablePartition partition, ObjectId reader) {}
 
     private static final class Search {
         Consumer<Long> then = _ -> {};
@@ -36,7 +36,7 @@ public final class StartSearches {
 
     /** A second call for a reader replaces the receiver, since it has the newer definition. */
     public void find(
-            StreamController partition, ObjectId reader, long timeMs, Consumer<Long> then) {
+            ReadablePartition partition, ObjectId reader, long timeMs, Consumer<Long> then) {
         Key key = new Key(partition, reader);
         boolean begins = !running.containsKey(key);
         Search search = running.computeIfAbsent(key, _ -> new Search());
@@ -47,13 +47,13 @@ public final class StartSearches {
     }
 
     /** Returns why a reader has not started yet, or null if the tier is not the cause. */
-    public @Nullable Failure problem(StreamController partition, ObjectId reader) {
+    public @Nullable Failure problem(ReadablePartition partition, ObjectId reader) {
         Search search = running.get(new Key(partition, reader));
         return search == null ? null : search.problem;
     }
 
     private void attempt(Key key, Search search, long timeMs) {
-        StreamController partition = key.partition;
+        ReadablePartition partition = key.partition;
         partition.offsetForTime(
                 timeMs,
                 new ReadRules(partition).ownTeam(),

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shard thread only, except for methods documented otherwise.
  */
-public final class StreamController {
+public final class StreamController implements ReadablePartition {
 
     private final PartitionPlace place;
     private final StreamServices services;
@@ -141,22 +141,20 @@ public final class StreamController {
         }
     }
 
-    /** Returns null if the stream has never had {@code retention.local}. */
+    @Override
     public @Nullable PartitionTier tier() {
         return tier;
     }
 
-    /** The maximum size of a record in this stream, in bytes. Thread-safe. */
+    @Override
     public int maxRecordBytes() {
         return (int) spec.maxRecordSize().bytes();
     }
 
-    /** Sets the listener that follows this partition's progress; null removes it. */
+    @Override
     public void attach(@Nullable PartitionListener listener) {
         watchers.attach(listener);
     }
-
-    // ------------------------------------------------------------------ produce
 
     /** Takes over the call and answers it exactly once. */
     public void produce(ProduceCall call) {
@@ -182,42 +180,42 @@ public final class StreamController {
         }
     }
 
+    @Override
     public PartitionRest rest() {
         return rest;
     }
 
+    @Override
     public PartitionStart start() {
         return start;
     }
 
-    /**
-     * The records below this offset are deleted. In a dense stream it may lie inside a batch. The
-     * log's low mark only says where this replica's disk begins.
-     */
+    @Override
     public long firstOffset() {
         return Math.max(firstBatchOffset(), start.offset());
     }
 
-    /** The batches below this offset are deleted. It is always the start of a batch. */
+    @Override
     public long firstBatchOffset() {
         return tier == null ? log.lowMark() : tier.first();
     }
 
-    /** The first offset that is served from this disk. */
+    @Override
     public long localFirst() {
         return tier == null ? log.lowMark() : tier.localFirst();
     }
 
-    /** Whether an offset is served from the tier. */
+    @Override
     public boolean isTiered(long offset) {
         return tier != null && offset < tier.localFirst() && offset >= tier.first();
     }
 
+    @Override
     public Losses losses() {
         return losses;
     }
 
-    /** Sets the action that follows the append of a producer's batch, before its answer. */
+    @Override
     public void onAppend(Runnable action) {
         admission.onAppend = action;
     }
@@ -226,10 +224,7 @@ public final class StreamController {
         return new Imports(this, machine, admission);
     }
 
-    /**
-     * Explains why the partition cannot serve a request now, and names the leader if it is another
-     * node. The request was not carried out. Thread-safe.
-     */
+    @Override
     public Failure notServing() {
         return serving.refusal();
     }
@@ -248,8 +243,6 @@ public final class StreamController {
     @Nullable PartitionQuota quota() {
         return quota;
     }
-
-    // ------------------------------------------------------------------ transactions
 
     /**
      * Takes the decisions of a transaction controller. A replica that does not lead ignores them.
@@ -302,32 +295,32 @@ public final class StreamController {
         return tables.ids();
     }
 
+    @Override
     public IntentTable intents() {
         return transactions().intents();
     }
 
+    @Override
     public VisibleRecords visible() {
         return new VisibleRecords(this);
     }
 
-    /** The size of the largest batch that partitions take. */
+    @Override
     public int maxBatchBytes() {
         return services.limits().maxBatchBytes();
     }
 
-    /**
-     * Returns the committed end; for a time before this leader began to serve, the end that the
-     * leader found.
-     */
+    @Override
     public long endSince(long timeMs) {
         return serving.endSince(timeMs, log.committedEnd());
     }
 
-    /** Returns the metadata as this node knows them now. Thread-safe. */
+    @Override
     public MetadataView metadata() {
         return services.post().metadata();
     }
 
+    @Override
     public TransactionPost post() {
         return services.post();
     }
@@ -337,14 +330,12 @@ public final class StreamController {
         return watchers;
     }
 
-    // ------------------------------------------------------------------ read
-
-    /** Reads committed batches; see {@link io.hadron.control.log.LogReader#read}. */
+    @Override
     public boolean read(long from, int maxBytes, Consumer<ReadResult> then) {
         return read(from, log.committedEnd(), maxBytes, then);
     }
 
-    /** As above. Downloads from the tier count toward the team's share. */
+    @Override
     public boolean read(long from, int maxBytes, Team team, Consumer<ReadResult> then) {
         return read(from, log.committedEnd(), maxBytes, team, then);
     }
@@ -359,32 +350,15 @@ public final class StreamController {
                 .start(services.logs().reader());
     }
 
-    /** The origin of an offset that is not deleted; 0 = its term began below feature level 14. */
+    @Override
     public long originAt(long offset) {
         return log.origins().at(offset);
     }
 
-    /** The last committed offset that is not the start of a term, or -1 if the log has none. */
-    public long lastRecordOffset() {
-        long end = log.committedEnd();
-        long offset = end - 1;
-        while (offset >= log.lowMark() && log.controlOffsetsFrom(offset) == end - offset) {
-            offset--;
-        }
-        return offset < log.lowMark() ? -1 : offset;
-    }
-
-    /**
-     * Finds the first offset whose record has this timestamp or a later one.
-     *
-     * @param reply receives the offset on the shard; the committed end if there is no such record.
-     *     It fails if the tier does not answer in time, or is damaged
-     */
+    @Override
     public void offsetForTime(long timeMs, Team team, Reply<Long> reply) {
         new OffsetForTime(this, timeMs, team, reply).from(0);
     }
-
-    // ------------------------------------------------------------------ retention
 
     /**
      * Removes idle producers and, on the leader, deletes old records. The node calls this
@@ -438,12 +412,11 @@ public final class StreamController {
         heap.close();
     }
 
-    // ------------------------------------------------------------------ views
-
     TrafficObserver traffic() {
         return services.traffic();
     }
 
+    @Override
     public PartitionPlace place() {
         return place;
     }
@@ -452,31 +425,43 @@ public final class StreamController {
         return tables;
     }
 
-    /** See {@link PartitionMachine#producer}. */
+    @Override
+    public long copiedDueMs(String schedule) {
+        CopiedTimes times = tables.times();
+        return times == null ? 0 : times.lastMs(schedule);
+    }
+
+    @Override
     public @Nullable ProducerRecord producer(long producerId) {
         return machine.producer(producerId);
     }
 
+    @Override
     public StreamClock clock() {
         return services.clock();
     }
 
+    @Override
     public StreamSpec spec() {
         return spec;
     }
 
+    @Override
     public Compaction compaction() {
         return tables.compaction();
     }
 
+    @Override
     public PartitionHeap heap() {
         return heap;
     }
 
+    @Override
     public Shard shard() {
         return shard;
     }
 
+    @Override
     public ReplicaLog log() {
         return log;
     }
@@ -494,10 +479,7 @@ public final class StreamController {
         return serving.gaveUp();
     }
 
-    /**
-     * Whether the partition accepts writes now. Thread-safe, but the answer may be outdated at
-     * once.
-     */
+    @Override
     public boolean isServing() {
         return serving.isServing();
     }

@@ -1,6 +1,7 @@
 package io.hadron.control.stream;
 
 import io.hadron.control.log.ReadResult;
+import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.share.Team;
@@ -118,6 +119,17 @@ public record VisibleRecords(StreamController partition) {
         CopyTables copy = partition.tables().copy();
         return partition.log().controlOffsetsFrom(offset)
                 + (copy == null ? 0 : copy.starts().countFrom(offset));
+    }
+
+    /** The last committed offset that is not the start of a term, or -1 if the log has none. */
+    public long lastRecordOffset() {
+        ReplicaLog log = partition.log();
+        long end = log.committedEnd();
+        long offset = end - 1;
+        while (offset >= log.lowMark() && log.controlOffsetsFrom(offset) == end - offset) {
+            offset--;
+        }
+        return offset < log.lowMark() ? -1 : offset;
     }
 
     /** The first offset that may be served. */

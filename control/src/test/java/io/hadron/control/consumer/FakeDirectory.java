@@ -3,7 +3,7 @@ package io.hadron.control.consumer;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceCall;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.GroupSettings;
@@ -42,7 +42,7 @@ final class FakeDirectory implements GroupDirectory {
 
     @Override
     public void groupsOf(
-            StreamController partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
+            ReadablePartition partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
         groups.forEach((group, settings) ->
                 then.accept(new ConsumerInput.GroupConfigured(group, 1, settings, start)));
     }

@@ -3,7 +3,7 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.GroupDirectory;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceCall;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ObjectId;
@@ -25,7 +25,9 @@ final class NowhereDirectory implements GroupDirectory {
 
     @Override
     public void groupsOf(
-            StreamController partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {}
+            ReadablePartition partition,
+            Collection<ObjectId> known,
+            Consumer<ConsumerInput> then) {}
 
     @Override
     public void skipped(PartitionPlace place, ConsumerEffect.Skipped skipped) {}

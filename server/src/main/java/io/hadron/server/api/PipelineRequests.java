@@ -10,6 +10,7 @@ import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Names;
@@ -90,7 +91,7 @@ final class PipelineRequests {
         return consumers;
     }
 
-    private static Failure starting(StreamController partition) {
+    private static Failure starting(ReadablePartition partition) {
         return Failures.of(
                 ErrorCode.UNAVAILABLE, "the pipelines of " + partition.place() + " are starting");
     }

@@ -9,6 +9,7 @@ import io.hadron.control.stream.FetchCall;
 import io.hadron.control.stream.PartitionTier;
 import io.hadron.control.stream.ReadChannel;
 import io.hadron.control.stream.ReadRules;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
@@ -107,7 +108,7 @@ public record ReadRequests(PartitionLookup lookup) {
      * fail.
      */
     public static void resolve(
-            StreamController partition, Start start, Team team, Reply<Long> then) {
+            ReadablePartition partition, Start start, Team team, Reply<Long> then) {
         switch (start.getPosition()) {
             case FIRST, UNRECOGNIZED -> then.answer(partition.firstOffset());
             case LATEST -> then.answer(partition.log().committedEnd());

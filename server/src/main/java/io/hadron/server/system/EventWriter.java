@@ -40,7 +40,7 @@ final class EventWriter implements WriterLoop.Round {
                     partition.isServing() ? log.term() : -1,
                     log.endOffset(),
                     log.committedEnd(),
-                    partition.lastRecordOffset());
+                    partition.visible().lastRecordOffset());
         }
     }
 

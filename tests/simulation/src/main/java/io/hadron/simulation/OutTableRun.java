@@ -134,7 +134,7 @@ final class OutTableRun {
                 || log.unsureFrom() != Long.MAX_VALUE) {
             return;
         }
-        StreamController partition = consumers.partition();
+        StreamController partition = (StreamController) consumers.partition();
         Set<Long> acked = ackedOffsets();
         long at = log.lowMark();
         long end =

@@ -256,7 +256,7 @@ final class PipelineRun {
                 Math.min(
                         input.position(),
                         view.undecided().isEmpty() ? view.head() : view.undecided().firstKey());
-        StreamController partition = consumers.partition();
+        StreamController partition = (StreamController) consumers.partition();
         // The answer comes when the head is committed.
         term.operations()
                 .figures(

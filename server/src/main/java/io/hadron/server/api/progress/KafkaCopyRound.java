@@ -1,7 +1,7 @@
 package io.hadron.server.api.progress;
 
 import io.hadron.control.consumer.ProgressInstaller;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.core.model.NodeId;
@@ -60,7 +60,7 @@ final class KafkaCopyRound {
                     ErrorCode.LIMIT_EXCEEDED,
                     "the id or the metadata of a Kafka group is too long");
         }
-        StreamController partition = installer.partition();
+        ReadablePartition partition = installer.partition();
         offsets.add(
                 new Offset(
                         new Key(entry.getName(), partition.place().stream()),

@@ -12,6 +12,7 @@ import io.hadron.control.stream.IdState;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.ReadChannel;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionCall;
 import io.hadron.control.transaction.TransactionChannel;
@@ -268,7 +269,7 @@ public final class ChannelLink {
         return rows.stream().anyMatch(row -> ids.offsetOf(Long.toString(row.id())) >= 0);
     }
 
-    private void recordOvertaking(StreamController partition, Delivery push) {
+    private void recordOvertaking(ReadablePartition partition, Delivery push) {
         Intent first = partition.intents().undecidedFrom(0);
         if (first != null && first.from() < push.getRangesList().getLast().getFirst()) {
             broker.history()

@@ -3,7 +3,7 @@ package io.hadron.simulation.client;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ObjectId;
 import io.hadron.history.Observation.Sought;
@@ -48,11 +48,11 @@ public final class SimOperator {
         surroundings.after(surroundings.dice().between(200, 2_000), this::work);
     }
 
-    private void operate(Function<StreamController, ConsumerInput> input) {
+    private void operate(Function<ReadablePartition, ConsumerInput> input) {
         surroundings.call(broker -> broker.inTurn(() -> operate(broker, input)));
     }
 
-    private void operate(Broker broker, Function<StreamController, ConsumerInput> input) {
+    private void operate(Broker broker, Function<ReadablePartition, ConsumerInput> input) {
         ConsumerController consumers = broker.consumers();
         if (consumers == null || !consumers.isLeading()) {
             surroundings.reply(surroundings::locate);

@@ -5,7 +5,7 @@ import io.hadron.control.node.Partitions;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.GroupSettings;
@@ -135,7 +135,7 @@ public record LetterSabotage(
 
     @Override
     public void groupsOf(
-            StreamController partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
+            ReadablePartition partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
         directory.groupsOf(
                 partition,
                 known,

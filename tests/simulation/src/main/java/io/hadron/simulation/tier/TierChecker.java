@@ -1,7 +1,7 @@
 package io.hadron.simulation.tier;
 
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
@@ -264,7 +264,7 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
     }
 
     /** Checks that a report of damage names a file that has been damaged. */
-    void failed(StreamController sender, Failure failure) {
+    void failed(ReadablePartition sender, Failure failure) {
         scene.trace("client", failure::getMessage);
         if (failure.getCode() != ErrorCode.STORAGE_DAMAGED.number()) {
             return;
@@ -277,7 +277,7 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
     }
 
     /** A deposed leader cannot tell a missing pack from one that its successor has deleted. */
-    private boolean leads(StreamController replica) {
+    private boolean leads(ReadablePartition replica) {
         ControlGroup group = group();
         return group != null && group.term() == replica.log().term();
     }
