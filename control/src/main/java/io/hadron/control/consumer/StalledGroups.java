@@ -1,9 +1,9 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.fetch.WaitNotices;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
-import io.hadron.control.stream.WaitNotices;
 import io.hadron.core.consumer.DeliveryPlan;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.model.ObjectId;

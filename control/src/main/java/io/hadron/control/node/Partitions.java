@@ -2,11 +2,11 @@ package io.hadron.control.node;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.stream.DiskQuotas;
+import io.hadron.control.quota.DiskQuotas;
 import io.hadron.control.stream.PartitionStart;
-import io.hadron.control.stream.ReplicaTier;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.tier.NodeTier;
+import io.hadron.control.tier.replica.ReplicaTier;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.PartitionLimits;

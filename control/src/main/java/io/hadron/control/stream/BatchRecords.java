@@ -38,7 +38,7 @@ public final class BatchRecords {
     }
 
     /** Counts the records from an offset on. The share of a thinned first batch is estimated. */
-    static long countFrom(long offset, List<StoredBatch> batches) {
+    public static long countFrom(long offset, List<StoredBatch> batches) {
         long records = 0;
         for (StoredBatch batch : batches) {
             records += Math.min(count(batch), batch.lastOffset() + 1 - offset);

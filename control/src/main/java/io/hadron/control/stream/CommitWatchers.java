@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tells a partition's waiting readers and its listener about commits. Shard thread only. */
-final class CommitWatchers {
+public final class CommitWatchers {
     private final StreamController partition;
     private final List<PartitionReader> waiting = new ArrayList<>();
     private @Nullable PartitionListener listener;
@@ -27,7 +27,7 @@ final class CommitWatchers {
     /**
      * Notifies the reader once: when more data is committed, or when the partition stops serving.
      */
-    void awaitData(PartitionReader reader) {
+    public void awaitData(PartitionReader reader) {
         waiting.add(reader);
     }
 
@@ -39,7 +39,7 @@ final class CommitWatchers {
         return !waiting.isEmpty();
     }
 
-    void stopWaiting(PartitionReader reader) {
+    public void stopWaiting(PartitionReader reader) {
         waiting.remove(reader);
     }
 
@@ -51,7 +51,7 @@ final class CommitWatchers {
     }
 
     /** Notifies all watchers once per turn, however many batches were committed in it. */
-    void wake() {
+    public void wake() {
         if (!wakeQueued) {
             wakeQueued = true;
             partition

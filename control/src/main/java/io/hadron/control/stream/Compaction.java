@@ -272,7 +272,7 @@ public final class Compaction implements LogCleaning.Listener {
     }
 
     /** The furthest end of the passes that have begun since this replica was opened. */
-    long passEnd() {
+    public long passEnd() {
         return passEnd;
     }
 

@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ids null if the stream has none, or the copy has not asked for them
  */
-record CopiedIds(@Nullable IdState ids) {
+public record CopiedIds(@Nullable IdState ids) {
     /** Returns how many gaps one push may have. */
-    int gapsPerPush(int withoutIds) {
+    public int gapsPerPush(int withoutIds) {
         return ids == null ? withoutIds : 2;
     }
 
     /** Returns how far a gap for deleted offsets may reach, so that their ids fit it. */
-    long gapEnd(long from, long end) {
+    public long gapEnd(long from, long end) {
         List<IdRun> runs =
                 ids == null ? List.of() : ids.index().between(from, end, DeletedIds.MOST_ENTRIES);
         return runs.size() < DeletedIds.MOST_ENTRIES ? end : runs.getLast().end();
     }
 
     /** Gives a new gap or landmark the ids of the deleted records at its offsets. */
-    Payload attach(Payload made) {
+    public Payload attach(Payload made) {
         if (ids == null) {
             return made;
         }
@@ -49,7 +49,7 @@ record CopiedIds(@Nullable IdState ids) {
     }
 
     /** Gives a new gap or landmark the ids that its original got when it was copied here. */
-    Payload passOn(Payload made, StoredBatch original) {
+    public Payload passOn(Payload made, StoredBatch original) {
         return ids == null
                 ? made
                 : new HeapPayload(DeletedIds.keptIn(made.bytes(), BatchRecords.view(original)));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * starts, and the offsets without a record. They outlive the batches, and a promotion. A state key
  * is "m", the letter of a table, and a number. Shard thread only.
  */
-final class CopyTables {
+public final class CopyTables {
     private static final byte PREFIX = 'm';
     private static final byte PROOF = 'p';
     private static final byte SPANS = 'e';
@@ -79,7 +79,7 @@ final class CopyTables {
     }
 
     /** Returns the proof after the last copied batch, which may not be committed yet. */
-    Continuity newest() {
+    public Continuity newest() {
         return uncommitted.isEmpty() ? committed : uncommitted.getLast().proof;
     }
 

@@ -73,11 +73,11 @@ public final class IdState {
         return index;
     }
 
-    Dedupe.IdKind kind() {
+    public Dedupe.IdKind kind() {
         return kind;
     }
 
-    BatchIds idsOf(BatchView batch) {
+    public BatchIds idsOf(BatchView batch) {
         BatchIds ids = new BatchIds(batch.lastOffsetDelta() + 1);
         BatchReader records = BatchRecords.open(batch);
         for (long offset = batch.baseOffset(); records.next(); offset++) {

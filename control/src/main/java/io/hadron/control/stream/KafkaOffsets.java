@@ -39,12 +39,12 @@ public record KafkaOffsets(ReadablePartition partition) {
     }
 
     /** The first offset that can be read without the tier. */
-    long localStart() {
+    public long localStart() {
         return Math.clamp(partition.localFirst(), start(), highWatermark());
     }
 
     /** The first offset that the tier lacks; at least {@link #start}. */
-    long tierEnd() {
+    public long tierEnd() {
         PartitionTier tier = partition.tier();
         return tier == null ? start() : Math.max(start(), tier.tierEnd());
     }
@@ -53,7 +53,7 @@ public record KafkaOffsets(ReadablePartition partition) {
      * Returns the term of an offset, or {@link #ANY_TERM} in the tier, whose terms a replica
      * forgets. With too low a term, a consumer would see a truncation at the next leader.
      */
-    long termAt(long offset) {
+    public long termAt(long offset) {
         return partition.isTiered(offset) ? ANY_TERM : partition.log().terms().termAt(offset);
     }
 
@@ -73,14 +73,14 @@ public record KafkaOffsets(ReadablePartition partition) {
     }
 
     /** Returns true if the batch has no record for any reader. */
-    boolean isHidden(StoredBatch batch) {
+    public boolean isHidden(StoredBatch batch) {
         return batch.control()
                 || partition.intents().isDropped(batch.baseOffset())
                 || BatchRecords.view(batch).recordCount() == 0;
     }
 
     /** Returns the failure of a read from this offset, or null if the read has found batches. */
-    @Nullable Failure failureOf(ReadResult result, long from) {
+    public @Nullable Failure failureOf(ReadResult result, long from) {
         return switch (result) {
             // Retention may have passed the offset during the read, and forgotten the dropped
             // batches.
@@ -95,7 +95,7 @@ public record KafkaOffsets(ReadablePartition partition) {
         };
     }
 
-    Failure outOfRange(long offset) {
+    public Failure outOfRange(long offset) {
         return Failures.outOfRange(offset, start(), partition.log().committedEnd());
     }
 }

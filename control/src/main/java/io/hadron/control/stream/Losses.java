@@ -77,7 +77,7 @@ public final class Losses {
     }
 
     /** Returns null unless the leader's tables lack records that the tier has. */
-    @Nullable Failure recallRefusal() {
+    public @Nullable Failure recallRefusal() {
         return recall == null || recall.isDone() ? null : recall.refusal();
     }
 

@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.quota.DiskQuotas;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
@@ -7,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The disk quota of its namespace, as one partition meets it. Shard thread only. */
-record PartitionQuota(StreamController partition, DiskQuotas quotas) {
+public record PartitionQuota(StreamController partition, DiskQuotas quotas) {
     /** Outputs of stages and dead letters follow committed work. */
     @Nullable Failure refusal(ProduceCall call) {
         return refusal(() -> call.answer().followsCommitted() || onlyDeletes(call));
@@ -17,7 +18,7 @@ record PartitionQuota(StreamController partition, DiskQuotas quotas) {
         return quotas.refusal(partition.metadata(), partition.place().name(), finishes);
     }
 
-    boolean isNearlyFull() {
+    public boolean isNearlyFull() {
         return quotas.isNearlyFull(partition.metadata(), partition.place().name());
     }
 

@@ -7,7 +7,7 @@ import io.hadron.control.share.Team;
 import java.util.function.Consumer;
 
 /** One read of a partition, from its disk or from the tier. Shard thread only. */
-record PartitionRead(
+public record PartitionRead(
         StreamController partition,
         long from,
         long end,

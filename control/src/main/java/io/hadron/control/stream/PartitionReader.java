@@ -6,7 +6,7 @@ import io.hadron.proto.wire.Failure;
  * A reader that waits for data at the end of a partition. Exactly one of these methods is called
  * per wait, on the shard.
  */
-interface PartitionReader {
+public interface PartitionReader {
     /** More data is committed. */
     void dataArrived();
 

@@ -34,7 +34,7 @@ public final class PartitionRest {
         waker = receiver;
     }
 
-    void wake() {
+    public void wake() {
         waker.accept(partition.log().group());
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The tables that every replica derives from its log: producers, transactions and ids. One
  * checkpoint stores them together. Shard thread only.
  */
-final class PartitionTables {
+public final class PartitionTables {
     private static final int PRODUCERS_EXPIRED_PER_CHECK = 1_000;
 
     private final StreamController partition;
@@ -113,7 +113,7 @@ final class PartitionTables {
     }
 
     /** Thread-safe. */
-    @Nullable Compaction compactionOrNull() {
+    public @Nullable Compaction compactionOrNull() {
         return compaction;
     }
 
@@ -129,7 +129,7 @@ final class PartitionTables {
         }
     }
 
-    @Nullable CopyTables copy() {
+    public @Nullable CopyTables copy() {
         return copy;
     }
 
@@ -160,12 +160,12 @@ final class PartitionTables {
     }
 
     /** Returns how far the last recall from the tier has come in this log. */
-    RecallNote recalled() {
+    public RecallNote recalled() {
         return recall == null ? RecallNote.at(0, 0, 0) : recall.newest();
     }
 
     /** Registers a batch that no producer has sent to this replica. */
-    void logged(BatchView batch) {
+    public void logged(BatchView batch) {
         transactions.logged(batch);
         follow(batch);
         if (ids != null) {

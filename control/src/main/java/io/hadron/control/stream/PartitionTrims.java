@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Deletes old batches of a partition. Replicas copy whole batches, so the low mark is always the
  * start of a batch. Shard thread only.
  */
-final class PartitionTrims {
+public final class PartitionTrims {
     /** Clocks of nodes never differ this much, unless one was wrong. */
     private static final long WRONG_AHEAD_MS = 24 * 3_600_000;
 
@@ -39,14 +39,14 @@ final class PartitionTrims {
         this.services = services;
     }
 
-    RetentionPolicy policy(@Nullable DataSize size, @Nullable Duration time) {
+    public RetentionPolicy policy(@Nullable DataSize size, @Nullable Duration time) {
         return new RetentionPolicy(
                 size == null ? Long.MAX_VALUE : size.bytes(),
                 time == null ? Long.MIN_VALUE : services.clock().keptFrom(time.toMillis()),
                 wrongAfterMs());
     }
 
-    long wrongAfterMs() {
+    public long wrongAfterMs() {
         return services.clock().wallMs() + WRONG_AHEAD_MS;
     }
 
@@ -154,7 +154,7 @@ final class PartitionTrims {
     }
 
     /** Asks to roll back the transactions that keep expired batches below an offset. */
-    void obstruct(long from) {
+    public void obstruct(long from) {
         PartitionParticipant participant = partition.participantOrNull();
         if (participant != null) {
             participant.obstructed(from);
@@ -162,7 +162,7 @@ final class PartitionTrims {
     }
 
     /** Raises the low mark if this replica leads. The offset must be the start of a batch. */
-    void trimAsLeader(long newLowMark) {
+    public void trimAsLeader(long newLowMark) {
         if (partition.isServing()) {
             PartitionTier tier = holder();
             trimTo(allowed(tier == null ? newLowMark : Math.min(newLowMark, tier.intactEnd())));
@@ -171,7 +171,7 @@ final class PartitionTrims {
     }
 
     /** Lowers a mark to the end of the batches that may leave the disk. */
-    long allowed(long wanted) {
+    public long allowed(long wanted) {
         SortedMap<Long, Intent> open = partition.intents().open();
         long mark = Math.min(wanted, partition.log().committedEnd());
         mark = open.isEmpty() ? mark : Math.min(mark, open.firstKey());
@@ -208,7 +208,7 @@ final class PartitionTrims {
     }
 
     /** Takes up a trim that was held back. */
-    void resume() {
+    public void resume() {
         if (partition.isClosed()) {
             return;
         }

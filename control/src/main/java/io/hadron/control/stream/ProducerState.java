@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Stores a partition's producer table. Each producer has the state key "p" + producer id. The key
  * "sa" holds the offset up to which the stored table is complete. Shard thread only.
  */
-final class ProducerState {
+public final class ProducerState {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerState.class);
 
     /** The first buffer is small, since most logs have few batches after their checkpoint. */
@@ -182,7 +182,7 @@ final class ProducerState {
     }
 
     /** Extracts the metadata of a logged batch for the machine. */
-    static BatchInfo info(BatchView batch) {
+    public static BatchInfo info(BatchView batch) {
         int count = batch.lastOffsetDelta() + 1;
         if (batch.isTransactional() && !TransactionIds.isKafka(batch.producerId())) {
             return BatchInfo.intent(

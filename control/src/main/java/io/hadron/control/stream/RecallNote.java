@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a {@link TierRecall}, which travels in a gap. The recall covers the offsets from
+ * One step of a {@code TierRecall}, which travels in a gap. The recall covers the offsets from
  * {@code start} to {@code end}, and this step those from {@code from} to {@code next}.
  *
  * @param batches the batches of idempotent producers, by their base offsets
  */
-record RecallNote(
+public record RecallNote(
         long start,
         long from,
         long next,
@@ -28,14 +28,14 @@ record RecallNote(
         List<IdRun> ids,
         SortedMap<Long, BatchInfo> batches) {
     /** Keeps a note near 160 KiB. */
-    static final int MOST_ENTRIES = 4_096;
+    public static final int MOST_ENTRIES = 4_096;
 
     private static final byte FORMAT = 1;
     private static final int HEAD_BYTES = 1 + 4 * Long.BYTES + Integer.BYTES;
     private static final int RUN_BYTES = 5 * Long.BYTES;
     private static final int BATCH_BYTES = 3 * Long.BYTES + 4 * Integer.BYTES;
 
-    RecallNote {
+    public RecallNote {
         if (start < 0 || from < start || next < from || end < next) {
             throw new IllegalArgumentException(
                     "a recall from the tier has the offsets " + List.of(start, from, next, end));
@@ -43,7 +43,7 @@ record RecallNote(
     }
 
     /** Returns a note that only says how far a recall has come. */
-    static RecallNote at(long start, long next, long end) {
+    public static RecallNote at(long start, long next, long end) {
         return new RecallNote(start, next, next, end, List.of(), Collections.emptySortedMap());
     }
 
@@ -52,7 +52,7 @@ record RecallNote(
         return value == null ? null : decode(value);
     }
 
-    boolean isLast() {
+    public boolean isLast() {
         return next == end;
     }
 
@@ -60,7 +60,7 @@ record RecallNote(
         return start <= offset && offset < end;
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         ByteBuffer out =
                 ByteBuffer.allocate(
                         HEAD_BYTES + ids.size() * RUN_BYTES + batches.size() * BATCH_BYTES);

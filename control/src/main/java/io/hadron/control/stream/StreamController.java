@@ -3,6 +3,7 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.quota.DiskQuotas;
 import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
@@ -118,16 +119,16 @@ public final class StreamController implements ReadablePartition {
         }
     }
 
-    @Nullable ControlGroup controlGroup() {
+    public @Nullable ControlGroup controlGroup() {
         return metadata().controlGroup(new ControlGroupId(log.group()));
     }
 
-    @Nullable TierRow storedTierRow() {
+    public @Nullable TierRow storedTierRow() {
         ControlGroup group = controlGroup();
         return group == null ? null : group.tier();
     }
 
-    Executor diskReads() {
+    public Executor diskReads() {
         return services.logs().diskReads();
     }
 
@@ -240,7 +241,7 @@ public final class StreamController implements ReadablePartition {
         quota = new PartitionQuota(this, quotas);
     }
 
-    @Nullable PartitionQuota quota() {
+    public @Nullable PartitionQuota quota() {
         return quota;
     }
 
@@ -326,7 +327,7 @@ public final class StreamController implements ReadablePartition {
     }
 
     /** The readers and the listener that wait for commits. */
-    CommitWatchers watchers() {
+    public CommitWatchers watchers() {
         return watchers;
     }
 
@@ -340,11 +341,11 @@ public final class StreamController implements ReadablePartition {
         return read(from, log.committedEnd(), maxBytes, team, then);
     }
 
-    boolean read(long from, long end, int maxBytes, Consumer<ReadResult> then) {
+    public boolean read(long from, long end, int maxBytes, Consumer<ReadResult> then) {
         return read(from, end, maxBytes, Team.UNLIMITED, then);
     }
 
-    boolean read(long from, long end, int maxBytes, Team team, Consumer<ReadResult> then) {
+    public boolean read(long from, long end, int maxBytes, Team team, Consumer<ReadResult> then) {
         shard.checkThread();
         return new PartitionRead(this, from, end, maxBytes, team, then)
                 .start(services.logs().reader());
@@ -389,11 +390,11 @@ public final class StreamController implements ReadablePartition {
         trims.before(before, reply);
     }
 
-    PartitionTrims trims() {
+    public PartitionTrims trims() {
         return trims;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return serving.isClosed();
     }
 
@@ -412,7 +413,7 @@ public final class StreamController implements ReadablePartition {
         heap.close();
     }
 
-    TrafficObserver traffic() {
+    public TrafficObserver traffic() {
         return services.traffic();
     }
 
@@ -421,7 +422,7 @@ public final class StreamController implements ReadablePartition {
         return place;
     }
 
-    PartitionTables tables() {
+    public PartitionTables tables() {
         return tables;
     }
 

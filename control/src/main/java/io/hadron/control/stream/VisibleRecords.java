@@ -22,7 +22,7 @@ public record VisibleRecords(StreamController partition) {
      * Returns the offset up to which a reader at this position may read without passing an
      * undecided record.
      */
-    long readableEnd(long from) {
+    public long readableEnd(long from) {
         return Math.min(partition.log().committedEnd(), partition.intents().decidedEnd(from));
     }
 
@@ -103,7 +103,7 @@ public record VisibleRecords(StreamController partition) {
     }
 
     /** Moves an end back over the term starts before it, those of a source included. */
-    long beforeStarts(long end) {
+    public long beforeStarts(long end) {
         CopyTables copy = partition.tables().copy();
         long offset = partition.log().terms().beforeStarts(end);
         while (copy != null && offset > 0 && copy.starts().contains(offset - 1)) {
@@ -115,7 +115,7 @@ public record VisibleRecords(StreamController partition) {
     }
 
     /** Counts the committed term starts from an offset on, those of a source included. */
-    long startsFrom(long offset) {
+    public long startsFrom(long offset) {
         CopyTables copy = partition.tables().copy();
         return partition.log().controlOffsetsFrom(offset)
                 + (copy == null ? 0 : copy.starts().countFrom(offset));
@@ -133,7 +133,7 @@ public record VisibleRecords(StreamController partition) {
     }
 
     /** The first offset that may be served. */
-    long first() {
+    public long first() {
         return Math.max(partition.firstBatchOffset(), partition.intents().floor());
     }
 
@@ -155,7 +155,7 @@ public record VisibleRecords(StreamController partition) {
     }
 
     /** Reads up to the next undecided record, and replaces dropped and emptied batches by gaps. */
-    void read(long from, int maxBytes, Team team, Consumer<ReadResult> then) {
+    public void read(long from, int maxBytes, Team team, Consumer<ReadResult> then) {
         partition.read(
                 from,
                 readableEnd(from),
@@ -189,7 +189,7 @@ public record VisibleRecords(StreamController partition) {
     }
 
     /** Returns a control batch that moves a client of any version past this offset. */
-    static StoredBatch gap(long lastOffset) {
+    public static StoredBatch gap(long lastOffset) {
         ByteBuffer bytes = ControlBatch.of(ControlBatch.GAP, new byte[0], 0);
         BatchView.setBaseOffset(bytes, 0, lastOffset);
         return new StoredBatch(lastOffset, lastOffset, true, 0, new HeapPayload(bytes));

@@ -6,7 +6,7 @@ import static io.hadron.control.compaction.TrioCopy.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hadron.control.stream.CopyWindow;
+import io.hadron.control.copy.CopyWindow;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.QualifiedName;

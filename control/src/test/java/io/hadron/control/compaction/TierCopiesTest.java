@@ -3,12 +3,12 @@ package io.hadron.control.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.hadron.control.copy.CopyWindow;
+import io.hadron.control.fetch.OffsetQuestion;
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
-import io.hadron.control.stream.CopyWindow;
 import io.hadron.control.stream.KafkaOffsets;
-import io.hadron.control.stream.OffsetQuestion;
-import io.hadron.control.stream.UploadBacklog;
+import io.hadron.control.tier.replica.UploadBacklog;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.Lineage;

@@ -2,13 +2,13 @@ package io.hadron.control.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.control.fetch.FetchAhead;
+import io.hadron.control.fetch.SharedFetch;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
-import io.hadron.control.stream.FetchAhead;
 import io.hadron.control.stream.KafkaOffsets;
-import io.hadron.control.stream.SharedFetch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

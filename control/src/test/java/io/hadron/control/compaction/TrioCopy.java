@@ -3,13 +3,13 @@ package io.hadron.control.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.hadron.control.copy.CopyChannel;
+import io.hadron.control.copy.CopyWindow;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.CopyChannel;
-import io.hadron.control.stream.CopyWindow;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.CopiedBatches;

@@ -2,8 +2,8 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.control.fetch.ReadChannel;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.ReadChannel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.replication.StopReason;

@@ -2,15 +2,15 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.control.fetch.FetchAhead;
+import io.hadron.control.fetch.Fetched;
+import io.hadron.control.fetch.SharedFetch;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
-import io.hadron.control.stream.FetchAhead;
-import io.hadron.control.stream.Fetched;
 import io.hadron.control.stream.KafkaOffsets;
-import io.hadron.control.stream.SharedFetch;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.BatchView;

@@ -1,6 +1,6 @@
 package io.hadron.links;
 
-import io.hadron.control.stream.UploadBacklog;
+import io.hadron.control.tier.replica.UploadBacklog;
 import io.hadron.core.mirror.CopyInput;
 import io.hadron.server.api.link.LinkAccess;
 

@@ -1,7 +1,7 @@
 package io.hadron.server.api;
 
+import io.hadron.control.copy.CopyWindow;
 import io.hadron.control.session.Feed;
-import io.hadron.control.stream.CopyWindow;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;

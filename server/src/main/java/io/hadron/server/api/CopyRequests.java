@@ -1,8 +1,8 @@
 package io.hadron.server.api;
 
+import io.hadron.control.copy.CopyChannel;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.stream.CopyChannel;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.proto.ErrorCode;

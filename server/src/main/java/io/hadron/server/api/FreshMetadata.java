@@ -1,6 +1,6 @@
 package io.hadron.server.api;
 
-import io.hadron.control.stream.TermCheck;
+import io.hadron.control.copy.TermCheck;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.proto.ErrorCode;

@@ -1,6 +1,6 @@
 package io.hadron.server.api;
 
-import io.hadron.control.stream.DiskQuotas;
+import io.hadron.control.quota.DiskQuotas;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamespaceName;

@@ -1,10 +1,10 @@
 package io.hadron.server.api;
 
+import io.hadron.control.fetch.FetchAhead;
+import io.hadron.control.fetch.Fetched;
+import io.hadron.control.fetch.OffsetQuestion;
+import io.hadron.control.fetch.SharedFetch;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.FetchAhead;
-import io.hadron.control.stream.Fetched;
-import io.hadron.control.stream.OffsetQuestion;
-import io.hadron.control.stream.SharedFetch;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.server.api.access.Needs;

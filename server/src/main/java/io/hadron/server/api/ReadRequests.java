@@ -1,13 +1,13 @@
 package io.hadron.server.api;
 
 import com.google.protobuf.ByteString;
+import io.hadron.control.fetch.FetchCall;
+import io.hadron.control.fetch.ReadChannel;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
-import io.hadron.control.stream.FetchCall;
 import io.hadron.control.stream.PartitionTier;
-import io.hadron.control.stream.ReadChannel;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamController;

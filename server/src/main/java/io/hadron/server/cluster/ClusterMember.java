@@ -1,7 +1,7 @@
 package io.hadron.server.cluster;
 
 import io.hadron.control.courier.Couriers;
-import io.hadron.control.stream.DiskSurvey;
+import io.hadron.control.quota.DiskSurvey;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;

@@ -1,6 +1,6 @@
 package io.hadron.server.metrics;
 
-import io.hadron.control.stream.DiskQuotas;
+import io.hadron.control.quota.DiskQuotas;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.proto.wire.MirrorStatus;

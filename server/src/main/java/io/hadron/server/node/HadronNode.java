@@ -1,7 +1,7 @@
 package io.hadron.server.node;
 
 import io.hadron.control.node.Partitions;
-import io.hadron.control.stream.DiskSurvey;
+import io.hadron.control.quota.DiskSurvey;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ClusterController;
 import io.hadron.raft.ControllerHooks;

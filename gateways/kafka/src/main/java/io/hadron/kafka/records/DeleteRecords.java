@@ -1,8 +1,8 @@
 package io.hadron.kafka.records;
 
+import io.hadron.control.fetch.OffsetQuestion;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.KafkaOffsets;
-import io.hadron.control.stream.OffsetQuestion;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.KafkaErrors;

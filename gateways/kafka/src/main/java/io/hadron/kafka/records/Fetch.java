@@ -1,10 +1,10 @@
 package io.hadron.kafka.records;
 
+import io.hadron.control.fetch.Fetched;
+import io.hadron.control.fetch.SharedFetch;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.Fetched;
-import io.hadron.control.stream.SharedFetch;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.PayloadRecords;
 import io.hadron.kafka.records.Targets.Target;

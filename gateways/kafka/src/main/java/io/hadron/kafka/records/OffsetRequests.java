@@ -1,8 +1,8 @@
 package io.hadron.kafka.records;
 
+import io.hadron.control.fetch.OffsetQuestion;
+import io.hadron.control.fetch.OffsetQuestion.Found;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.OffsetQuestion;
-import io.hadron.control.stream.OffsetQuestion.Found;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.records.Targets.Target;
 import io.hadron.kafka.topic.Topics;

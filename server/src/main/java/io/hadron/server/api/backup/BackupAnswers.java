@@ -1,7 +1,7 @@
 package io.hadron.server.api.backup;
 
+import io.hadron.control.copy.PartitionEnds;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.PartitionEnds;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.CommitGate;
 import io.hadron.core.backup.PartitionEnd;

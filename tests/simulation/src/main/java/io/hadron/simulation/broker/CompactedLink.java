@@ -1,8 +1,8 @@
 package io.hadron.simulation.broker;
 
+import io.hadron.control.fetch.FetchCall;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
-import io.hadron.control.stream.FetchCall;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.partition.AckLevel;

@@ -1,8 +1,8 @@
 package io.hadron.simulation.broker;
 
+import io.hadron.control.copy.CopyChannel;
+import io.hadron.control.copy.CopyWindow;
 import io.hadron.control.session.Payload;
-import io.hadron.control.stream.CopyChannel;
-import io.hadron.control.stream.CopyWindow;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.batch.CopiedBatches;
 import io.hadron.proto.wire.CopyOpenRequest;

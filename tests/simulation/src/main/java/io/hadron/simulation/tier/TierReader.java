@@ -1,11 +1,11 @@
 package io.hadron.simulation.tier;
 
+import io.hadron.control.fetch.FetchCall;
+import io.hadron.control.fetch.ReadChannel;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
-import io.hadron.control.stream.FetchCall;
-import io.hadron.control.stream.ReadChannel;
 import io.hadron.control.stream.StreamController;
 import io.hadron.history.Rule;
 import io.hadron.proto.ErrorCode;

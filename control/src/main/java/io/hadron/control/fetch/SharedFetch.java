@@ -1,0 +1,130 @@
+package io.hadron.control.fetch;
+
+import io.hadron.control.session.Reply;
+import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.StreamController;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One fetch of many partitions, by the rules of Kafka's protocol. Each shard reads or waits for its
+ * partitions in one {@link ShardFetch}. The shards share one budget of bytes, and the last one to
+ * finish answers. Thread-safe.
+ */
+public final class SharedFetch {
+    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_WAIT_MS = 60_000;
+
+    /** A fetch of at most this many partitions is short enough for the caller's thread. */
+    private static final int FEW_PARTITIONS = 16;
+
+    /**
+     * @param minBytes the fetch waits until it has found this much, for at most {@code maxWaitMs}
+     * @param maxBytes only the first batch of the answer may exceed this or a partition's limit
+     * @param committedOnly whether the fetch stops at open transactions of Kafka's producers
+     */
+    public record Limits(int minBytes, int maxBytes, int maxWaitMs, boolean committedOnly) {
+        public Limits {
+            maxBytes = Math.clamp(maxBytes, 1, MAX_BYTES);
+            minBytes = Math.clamp(minBytes, 0, maxBytes);
+            maxWaitMs = Math.clamp(maxWaitMs, 0, MAX_WAIT_MS);
+        }
+    }
+
+    /**
+     * @param term the term that the reader expects, or {@code KafkaOffsets.ANY_TERM}
+     */
+    public record Wanted(long group, long term, long offset, int maxBytes) {}
+
+    final Limits limits;
+    final FetchAhead ahead;
+    private final List<PartitionFetch> parts = new ArrayList<>();
+    private final Map<Shard, ShardFetch> shards = new LinkedHashMap<>();
+    private final AtomicLong budget;
+    private final AtomicLong found = new AtomicLong();
+    private final AtomicInteger running = new AtomicInteger();
+    private final AtomicBoolean finishing;
+    private final Runnable done;
+
+    /**
+     * @param done runs once, after every partition has had its answer
+     */
+    public SharedFetch(Limits limits, FetchAhead ahead, Runnable done) {
+        this.ahead = ahead;
+        this.limits = limits;
+        this.done = done;
+        this.budget = new AtomicLong(limits.maxBytes());
+        this.finishing = new AtomicBoolean(limits.minBytes() == 0 || limits.maxWaitMs() == 0);
+    }
+
+    /**
+     * Adds a partition, before the start. If the budget is short, earlier partitions come first.
+     */
+    public void add(StreamController partition, Wanted wanted, Reply<Fetched> reply) {
+        ShardFetch shard =
+                shards.computeIfAbsent(
+                        partition.shard(), it -> new ShardFetch(this, it, parts.isEmpty()));
+        PartitionFetch part = new PartitionFetch(shard, partition, wanted, this, reply);
+        parts.add(part);
+        shard.add(part);
+    }
+
+    public void start() {
+        running.set(shards.size() + 1);
+        if (parts.size() <= FEW_PARTITIONS) {
+            shards.forEach((shard, task) -> shard.executeHere(task::start));
+        } else {
+            shards.forEach((shard, task) -> shard.execute(task::start));
+        }
+        shardEnded();
+    }
+
+    /** Ends the wait. The answer still has the batches that are ready. Call after the last add. */
+    public void finish() {
+        if (finishing.compareAndSet(false, true)) {
+            shards.forEach((shard, task) -> shard.runSoon(task::endIfDue));
+        }
+    }
+
+    boolean isFinishing() {
+        return finishing.get();
+    }
+
+    /** Takes up to this many bytes from the budget, and returns how many it has got. */
+    int reserve(int bytes) {
+        long before = budget.getAndUpdate(left -> left - Math.clamp(left, 0, bytes));
+        return Math.clamp(before, 0, bytes);
+    }
+
+    /**
+     * Returns unused bytes to the budget. A first batch above the limits returns a negative number.
+     */
+    void refund(int bytes) {
+        budget.addAndGet(bytes);
+    }
+
+    /** Counts bytes towards the minimum. */
+    void found(int bytes) {
+        found.addAndGet(bytes);
+    }
+
+    boolean hasEnough() {
+        return found.get() >= limits.minBytes();
+    }
+
+    void shardEnded() {
+        if (running.decrementAndGet() > 0) {
+            return;
+        }
+        int used = 0;
+        for (PartitionFetch part : parts) {
+            used += part.answer(limits.maxBytes() - used, used == 0);
+        }
+        done.run();
+    }
+}

@@ -1,0 +1,240 @@
+package io.hadron.control.tier.replica;
+
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.shard.ShardTimer;
+import io.hadron.control.stream.PartitionQuota;
+import io.hadron.control.stream.StreamController;
+import io.hadron.control.tier.NodeTier;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.LocalRetention;
+import io.hadron.core.model.Retention;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.tier.LogSurvey;
+import io.hadron.core.tier.PackRetention;
+import io.hadron.core.tier.TierRow;
+import io.hadron.storage.RetentionPolicy;
+import io.hadron.storage.SpaceState;
+import io.hadron.storage.Store;
+import io.hadron.storage.StoreClosedException;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the local log of a tiered partition: after commits, as its records age, and with each
+ * check of retention. The leader acts on the result. A stand-in wakes the partition if a leader
+ * would act. Shard thread only.
+ */
+final class TierChecks {
+    private final StreamController partition;
+    private final ReplicaTier tier;
+    private final Executor diskReads;
+    private @Nullable ShardTimer timer;
+    private boolean queued;
+    private boolean measuring;
+    private @Nullable Result last;
+
+    /** A survey, with the state for which it was made. */
+    private record Result(LogSurvey survey, Retention retention, TierRow row, long localBytes) {}
+
+    TierChecks(StreamController partition, ReplicaTier tier, Executor diskReads) {
+        this.partition = partition;
+        this.tier = tier;
+        this.diskReads = diskReads;
+    }
+
+    /** Checks after a short pause, which serves all commits in it. */
+    void soon() {
+        if (!queued && tier.holdsTrims()) {
+            after(Math.max(1, tier.times().commitMs() / 10));
+            queued = true;
+        }
+    }
+
+    private void after(long delayMs) {
+        if (timer != null) {
+            timer.cancel();
+        }
+        timer =
+                partition
+                        .shard()
+                        .schedule(
+                                delayMs,
+                                () -> {
+                                    timer = null;
+                                    queued = false;
+                                    now();
+                                });
+    }
+
+    private boolean isInCharge() {
+        return !partition.isClosed() && partition.rest().hasFigures();
+    }
+
+    void now() {
+        if (!isInCharge()) {
+            return;
+        }
+        if (measuring) {
+            soon();
+            return;
+        }
+        TierTerm term = tier.term();
+        if (term != null) {
+            term.prepare();
+        }
+        if (tier.holdsTrims()) {
+            measure();
+        }
+    }
+
+    private void measure() {
+        Retention retention = partition.spec().retention();
+        LocalRetention local = retention.local();
+        RetentionPolicy near =
+                local == null ? null : partition.trims().policy(local.size(), local.time());
+        RetentionPolicy total = partition.trims().policy(retention.size(), retention.time());
+        TierRow row = tier.wantedRow();
+        Store store = partition.shard().store();
+        long group = partition.log().group();
+        long end = partition.log().committedEnd();
+        long ready = partition.trims().allowed(end);
+        measuring = true;
+        diskReads.execute(() -> {
+            try {
+                long localBytes = store.bounds(group).sizeBytes();
+                long pending = store.bytesFrom(group, row.tierEnd());
+                LogSurvey survey =
+                        new LogSurvey(
+                                row.tierEnd(),
+                                pending,
+                                Math.max(0, pending - store.bytesFrom(group, ready)),
+                                near == null ? LogSurvey.Marks.NONE : marks(near, end),
+                                marks(total, end));
+                partition
+                        .shard()
+                        .execute(() -> measured(new Result(survey, retention, row, localBytes)));
+            } catch (StoreClosedException e) {
+                return; // the node is stopping
+            }
+        });
+    }
+
+    /** Runs on a disk thread. */
+    private LogSurvey.Marks marks(RetentionPolicy policy, long end) {
+        Store store = partition.shard().store();
+        long group = partition.log().group();
+        long bySize = store.retentionOffset(group, RetentionPolicy.bySize(policy.maxBytes()), end);
+        long byTime =
+                store.retentionOffset(
+                        group,
+                        new RetentionPolicy(
+                                Long.MAX_VALUE, policy.minTimestampMs(), policy.wrongAfterMs()),
+                        end);
+        // The store answers with its low mark if nothing has expired.
+        long lowMark = store.bounds(group).lowMark();
+        return new LogSurvey.Marks(bySize > lowMark ? bySize : 0, byTime > lowMark ? byTime : 0);
+    }
+
+    private void measured(Result result) {
+        measuring = false;
+        if (!isInCharge()) {
+            return;
+        }
+        if (!result.retention.equals(partition.spec().retention())
+                || result.row.tierEnd() != tier.wantedRow().tierEnd()) {
+            now();
+            return;
+        }
+        last = result;
+        TierTerm term = tier.term();
+        if (term != null) {
+            long lowMark = partition.log().lowMark();
+            term.act(result.survey);
+            if (partition.log().lowMark() > lowMark) {
+                soon();
+            }
+            watchAge(result.retention.local());
+        } else if (!partition.isServing() && needsLeader(result.survey)) {
+            partition.rest().wake();
+        }
+    }
+
+    private void watchAge(@Nullable LocalRetention local) {
+        if (!queued && local != null && local.time() != null && hasRecordsBelow(Long.MAX_VALUE)) {
+            long commitMs = tier.times().commitMs();
+            after(Math.clamp(local.time().toMillis() / 10, commitMs / 4 + 1, 60 * commitMs));
+        }
+    }
+
+    /** The packs cannot outgrow their size while the partition is dormant, but they age. */
+    private boolean needsLeader(LogSurvey survey) {
+        TierRow row = tier.row();
+        return hasRecordsBelow(
+                        lacksRoom()
+                                ? Long.MAX_VALUE
+                                : Math.max(survey.local().highest(), survey.expiredEnd(row)))
+                || (row.hasPacks() && row.oldestMs() < packRetention(survey).keptFromMs());
+    }
+
+    private boolean hasRecordsBelow(long mark) {
+        ReplicaLog log = partition.log();
+        return partition.visible().beforeStarts(Math.min(mark, log.committedEnd())) > log.lowMark();
+    }
+
+    PackRetention packRetention(LogSurvey survey) {
+        Retention retention = partition.spec().retention();
+        RetentionPolicy policy = partition.trims().policy(retention.size(), retention.time());
+        return new PackRetention(
+                survey.roomForPacks(policy.maxBytes()),
+                policy.minTimestampMs(),
+                policy.wrongAfterMs());
+    }
+
+    /**
+     * Whether all records should leave the disks, because one of them or the namespace's quota is
+     * nearly full.
+     */
+    boolean lacksRoom() {
+        NodeTier node = tier.node();
+        ControlGroup group = partition.controlGroup();
+        PartitionQuota quota = partition.quota();
+        return node != null
+                && partition.spec().retention().isTiered()
+                && (partition.shard().store().health().space() != SpaceState.OK
+                        || (group != null && group.holders().stream().anyMatch(node::hasLowDisk))
+                        || (quota != null && quota.isNearlyFull()));
+    }
+
+    long pendingBytes(long localBytes) {
+        TierRow row = tier.row();
+        if (partition.visible().beforeStarts(partition.log().endOffset()) <= row.tierEnd()) {
+            return 0; // term starts alone are not uploaded
+        }
+        if (last == null || row.tierEnd() <= partition.log().lowMark()) {
+            return localBytes;
+        }
+        // A pack is pending until its row is committed.
+        long uncommitted = last.row.tierEnd() == row.tierEnd() ? 0 : last.row.bytes() - row.bytes();
+        long added = Math.max(0, localBytes - last.localBytes);
+        return Math.clamp(last.survey.pendingBytes() + added + uncommitted, 0, localBytes);
+    }
+
+    boolean isSettled(long localBytes) {
+        // The metadata know a new retention before the shard does.
+        SchemaObject.StreamInfo stream = partition.metadata().stream(partition.place().stream());
+        Retention retention = (stream == null ? partition.spec() : stream.spec()).retention();
+        LocalRetention local = retention.local();
+        if (local == null || !hasRecordsBelow(Long.MAX_VALUE)) {
+            return true;
+        }
+        if (last == null || !last.retention.equals(retention)) {
+            soon();
+            return false;
+        }
+        TierTerm term = tier.term();
+        return (local.size() == null || localBytes <= local.size().bytes())
+                && !hasRecordsBelow(
+                        last.survey.settledMark(
+                                term == null || term.uploads().isDueByTime(last.survey)));
+    }
+}
