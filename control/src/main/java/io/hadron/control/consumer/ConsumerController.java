@@ -255,8 +255,8 @@ public final class ConsumerController implements LogListener, PartitionListener 
     public boolean standsIn() {
         return !isLeading()
                 && journal.isCurrent()
-                && partition.rest().standsInWith(log)
-                && partition.rest().hasFigures();
+                && partition.dormancy().standsInWith(log)
+                && partition.dormancy().hasFigures();
     }
 
     public DormantPipelines dormantPipelines() {

@@ -35,7 +35,7 @@ public final class OffsetLags {
      */
     public void measure(
             ReadablePartition partition, long offset, long patienceMs, Reply<KafkaLag> reply) {
-        if (!partition.rest().hasFigures()) {
+        if (!partition.dormancy().hasFigures()) {
             reply.fail(partition.notServing());
             return;
         }

@@ -1,6 +1,6 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.fetch.WaitNotices;
+import io.hadron.control.fetch.TierWaitNotices;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
@@ -25,7 +25,7 @@ final class StalledGroups {
     /** A problem is shown for this long after its last read, since its members may have left. */
     private static final long SHOWN_MS = 10_000;
 
-    private record Stall(WaitNotices notices, Failure cause, long seenMs) {}
+    private record Stall(TierWaitNotices notices, Failure cause, long seenMs) {}
 
     /**
      * An old retry or delayed message that is read without a plan, so that new messages pass it.
@@ -71,7 +71,7 @@ final class StalledGroups {
         long nowMs = leader.nowMs();
         byGroup.values().removeIf(stall -> nowMs - stall.seenMs > SHOWN_MS);
         Stall before = byGroup.get(group);
-        WaitNotices notices = before == null ? new WaitNotices(readMs) : before.notices;
+        TierWaitNotices notices = before == null ? new TierWaitNotices(readMs) : before.notices;
         byGroup.put(group, new Stall(notices, cause, nowMs));
         if (notices.take(nowMs)) {
             channels.membersOf(group).values().forEach(member -> member.tell(cause.getMessage()));

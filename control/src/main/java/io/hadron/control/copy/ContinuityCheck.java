@@ -33,7 +33,7 @@ record ContinuityCheck(
         Reply<String> reply) {
     private static final int READ_BYTES = 256 << 10;
 
-    void start(TermCheck terms) {
+    void start(SuccessorCheck terms) {
         PartitionTier tier = partition.tier();
         if (tier == null || proof.end() > partition.localFirst()) {
             check(terms);
@@ -42,7 +42,7 @@ record ContinuityCheck(
         }
     }
 
-    private void check(TermCheck terms) {
+    private void check(SuccessorCheck terms) {
         ReplicaLog log = partition.log();
         // The tables of a mirror follow its commits with a delay.
         if (proof.end() <= Math.min(log.committedEnd(), partition.transactions().appliedEnd())) {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the visible batches of one partition for a {@link SharedFetch}. Control batches, dropped
- * batches and emptied batches are left out. Shard thread only, except {@link #answer}.
+ * Collects the visible batches of one partition for a {@link MultiPartitionFetch}. Control batches,
+ * dropped batches and emptied batches are left out. Shard thread only, except {@link #answer}.
  */
 final class PartitionFetch implements PartitionReader {
     /** A tiny limit must not cost one read for each hidden batch. */
@@ -36,27 +36,27 @@ final class PartitionFetch implements PartitionReader {
     private final ShardFetch task;
     private final StreamController partition;
     private final KafkaOffsets offsets;
-    private final SharedFetch.Wanted wanted;
+    private final MultiPartitionFetch.Wanted wanted;
     private final boolean committedOnly;
     private final int mostBytes;
-    private final Reply<Fetched> reply;
+    private final Reply<PartitionFetchResult> reply;
     private final List<StoredBatch> batches = new ArrayList<>();
-    private final FetchAhead ahead;
-    private FetchAhead.Source source = FetchAhead.Source.MEMORY;
+    private final FetchReadAhead ahead;
+    private FetchReadAhead.Source source = FetchReadAhead.Source.MEMORY;
     private long term;
     private long position;
     private int bytes;
     private boolean waits;
     private boolean usesTier;
     private @Nullable Failure failure;
-    private @Nullable Fetched fetched;
+    private @Nullable PartitionFetchResult fetched;
 
     PartitionFetch(
             ShardFetch task,
             StreamController partition,
-            SharedFetch.Wanted wanted,
-            SharedFetch fetch,
-            Reply<Fetched> reply) {
+            MultiPartitionFetch.Wanted wanted,
+            MultiPartitionFetch fetch,
+            Reply<PartitionFetchResult> reply) {
         this.task = task;
         this.partition = partition;
         this.offsets = new KafkaOffsets(partition);
@@ -245,9 +245,9 @@ final class PartitionFetch implements PartitionReader {
             if (!atEnd) {
                 expectNext(end, passes);
             }
-            long passed = passes ? position - 1 : Fetched.NONE;
+            long passed = passes ? position - 1 : PartitionFetchResult.NONE;
             fetched =
-                    new Fetched(
+                    new PartitionFetchResult(
                             offsets.start(),
                             offsets.lastStable(),
                             offsets.highWatermark(),

@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link SharedFetch} on one shard. Shard thread only, once it has started.
+ * The part of a {@link MultiPartitionFetch} on one shard. Shard thread only, once it has started.
  *
  * <p>The first partition with records always gets one batch, even if other shards have used up the
  * budget. So no partition starves because its shard is slower.
  */
 final class ShardFetch {
-    private final SharedFetch fetch;
+    private final MultiPartitionFetch fetch;
     private final Shard shard;
     private final boolean keepsTime;
     private final List<PartitionFetch> parts = new ArrayList<>();
@@ -31,7 +31,7 @@ final class ShardFetch {
     private boolean failed;
     private boolean ended;
 
-    ShardFetch(SharedFetch fetch, Shard shard, boolean keepsTime) {
+    ShardFetch(MultiPartitionFetch fetch, Shard shard, boolean keepsTime) {
         this.fetch = fetch;
         this.shard = shard;
         this.keepsTime = keepsTime;

@@ -3,7 +3,7 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.stream.PartitionRest;
+import io.hadron.control.stream.PartitionDormancy;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.DormancyCommand.Idle;
@@ -159,9 +159,9 @@ final class DormancyWatch {
             agrees &= agrees(consumers.log(), rider) && consumers.gaveUp() == null;
         }
         if (!agrees
-                || partition.rest().hasTombstones()
+                || partition.dormancy().hasTombstones()
                 || isDue(view, data, partition)
-                || (partition.isServing() && partition.rest().idleMs(consumersEnd) < afterMs)) {
+                || (partition.isServing() && partition.dormancy().idleMs(consumersEnd) < afterMs)) {
             requests.wake(id);
         }
         return true;
@@ -173,7 +173,7 @@ final class DormancyWatch {
         if (mark != null && log.committedEnd() < mark.end()) {
             log.step(new ReplicationInput.CommitRecorded(group.term(), mark.end()));
         }
-        return PartitionRest.agrees(log, group);
+        return PartitionDormancy.agrees(log, group);
     }
 
     private boolean isDue(MetadataView view, ControlGroup group, StreamController partition) {

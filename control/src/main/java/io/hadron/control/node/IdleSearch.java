@@ -53,14 +53,14 @@ final class IdleSearch {
         ConsumerController consumers = partitions.consumersOf(log.group());
         long dueMs = consumers == null ? DormantMark.NEVER : consumers.idleUntilMs();
         if (!mayRest(pair, partition)
-                || !partition.rest().isQuiet()
+                || !partition.dormancy().isQuiet()
                 || (consumers == null && pair.consumers() != null)
                 || dueMs < partition.clock().wallMs() + afterMs) {
-            partition.rest().touch();
+            partition.dormancy().touch();
             return null;
         }
         long consumersEnd = consumers == null ? 0 : consumers.log().endOffset();
-        return partition.rest().idleMs(consumersEnd) < afterMs
+        return partition.dormancy().idleMs(consumersEnd) < afterMs
                 ? null
                 : new Idle(pair.data().id(), log.term(), log.endOffset(), consumersEnd, dueMs);
     }

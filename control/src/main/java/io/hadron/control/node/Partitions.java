@@ -80,7 +80,7 @@ public final class Partitions {
     }
 
     void add(StreamController controller) {
-        controller.rest().wakeBy(demand);
+        controller.dormancy().wakeBy(demand);
         controller.start().sendBy(starts);
         ReplicaTier.attach(controller, tier);
         byGroup.put(controller.log().group(), controller);
@@ -125,7 +125,7 @@ public final class Partitions {
     public @Nullable StreamController partition(long group) {
         StreamController partition = byGroup.get(group);
         if (partition != null) {
-            partition.rest().touch();
+            partition.dormancy().touch();
         }
         demand.accept(group);
         return partition;

@@ -95,10 +95,10 @@ final class PeerChanges {
         ConsumerController consumers = partitions.peekConsumers(log.group());
         ReadablePartition partition =
                 consumers == null ? partitions.peek(log.group()) : consumers.partition();
-        if (partition == null || log.isInUse() || !partition.rest().isDormant()) {
+        if (partition == null || log.isInUse() || !partition.dormancy().isDormant()) {
             return false;
         }
-        partition.rest().setMissedPeers(true);
+        partition.dormancy().setMissedPeers(true);
         return true;
     }
 

@@ -81,7 +81,7 @@ public final class ReplicaDirector implements ControllerListener {
         dormancy.wake(group);
         // A leader that still serves must not wait for the controller's answer.
         StreamController partition = partitions.peek(group);
-        if (partition != null && partition.rest().hasMissedPeers()) {
+        if (partition != null && partition.dormancy().hasMissedPeers()) {
             partition.shard().execute(() -> replicas.tellPeers(group));
         }
     }

@@ -142,10 +142,10 @@ final class ReplicaLifecycle {
      */
     void tellPeers(long id) {
         StreamController partition = partitions.peek(id);
-        if (partition == null || !partition.rest().hasMissedPeers()) {
+        if (partition == null || !partition.dormancy().hasMissedPeers()) {
             return;
         }
-        partition.rest().setMissedPeers(false);
+        partition.dormancy().setMissedPeers(false);
         ControlGroup group = partition.metadata().controlGroup(new ControlGroupId(id));
         ConsumerController consumers = partitions.consumersOf(id);
         for (NodeId peer : group == null ? List.<NodeId>of() : group.holders()) {

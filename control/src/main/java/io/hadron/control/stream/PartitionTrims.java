@@ -62,7 +62,7 @@ public final class PartitionTrims {
         if (partition.isServing()) {
             trimTo(Math.max(partition.intents().forgottenEnd(), partition.firstBatchOffset()));
             partition.start().trim();
-        } else if (!partition.rest().isStandIn()) {
+        } else if (!partition.dormancy().isStandIn()) {
             return;
         }
         if (tier != null) {
@@ -140,9 +140,9 @@ public final class PartitionTrims {
         if (holder() != null) {
             return; // tiering has begun during the search
         }
-        if (partition.rest().isStandIn()
+        if (partition.dormancy().isStandIn()
                 && partition.visible().beforeStarts(from) > partition.log().lowMark()) {
-            partition.rest().wake();
+            partition.dormancy().wake();
         }
         if (partition.isServing() && partition.place().name().equals(SystemStreams.EVENTS)) {
             // The last record tells the next leader where to continue.

@@ -113,7 +113,7 @@ public interface ReadablePartition {
 
     PartitionStart start();
 
-    PartitionRest rest();
+    PartitionDormancy dormancy();
 
     PartitionHeap heap();
 

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a {@code TierRecall}, which travels in a gap. The recall covers the offsets from
+ * One step of a {@code LostIdRecall}, which travels in a gap. The recall covers the offsets from
  * {@code start} to {@code end}, and this step those from {@code from} to {@code next}.
  *
  * @param batches the batches of idempotent producers, by their base offsets

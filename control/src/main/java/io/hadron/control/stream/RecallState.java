@@ -11,7 +11,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the notes of a {@code TierRecall} to the tables of one replica. Shard thread only. */
+/** Applies the notes of a {@code LostIdRecall} to the tables of one replica. Shard thread only. */
 final class RecallState {
     private static final byte[] KEY = "sr".getBytes(StandardCharsets.US_ASCII);
 

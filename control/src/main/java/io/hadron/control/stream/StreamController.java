@@ -42,7 +42,7 @@ public final class StreamController implements ReadablePartition {
     private final ServingState serving;
     private final CommitWatchers watchers = new CommitWatchers(this);
     private final Losses losses = new Losses(this);
-    private final PartitionRest rest = new PartitionRest(this);
+    private final PartitionDormancy dormancy = new PartitionDormancy(this);
     private final PartitionStart start = new PartitionStart(this);
     private final ReplicaLog log;
     private final PartitionHeap heap;
@@ -163,7 +163,7 @@ public final class StreamController implements ReadablePartition {
         if (isServing() && !losses.holdsRecords()) {
             awaitingTerm.drain();
             admission.admit(call);
-        } else if (!serving.isComing() || !awaitingTerm.add(call, rest.isDormant())) {
+        } else if (!serving.isComing() || !awaitingTerm.add(call, dormancy.isDormant())) {
             admit(call);
         }
     }
@@ -182,8 +182,8 @@ public final class StreamController implements ReadablePartition {
     }
 
     @Override
-    public PartitionRest rest() {
-        return rest;
+    public PartitionDormancy dormancy() {
+        return dormancy;
     }
 
     @Override

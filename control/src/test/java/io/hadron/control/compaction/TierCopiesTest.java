@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.hadron.control.copy.CopyWindow;
-import io.hadron.control.fetch.OffsetQuestion;
+import io.hadron.control.fetch.KafkaOffsetQuery;
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
 import io.hadron.control.stream.KafkaOffsets;
@@ -56,7 +56,7 @@ class TierCopiesTest extends TieredTrio {
         trio.loses = (to, _) -> to == 3;
         move("b", "c", "d");
         Continuity proof = copyAll();
-        var question = new OffsetQuestion.EndOfTerm(trio.leader().log().term());
+        var question = new KafkaOffsetQuery.EndOfTerm(trio.leader().log().term());
 
         tier.bucket.outage = "no route";
         trio.recover(3);

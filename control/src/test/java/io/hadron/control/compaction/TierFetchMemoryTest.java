@@ -2,8 +2,8 @@ package io.hadron.control.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.control.fetch.FetchAhead;
-import io.hadron.control.fetch.SharedFetch;
+import io.hadron.control.fetch.FetchReadAhead;
+import io.hadron.control.fetch.MultiPartitionFetch;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.share.Shares;
@@ -26,13 +26,13 @@ class TierFetchMemoryTest extends TieredTrio {
 
     private void fetch(Team team, int waitMs) {
         var fetch =
-                new SharedFetch(
-                        new SharedFetch.Limits(1, LIMIT, waitMs, false),
-                        new FetchAhead(diskMemory, tierMemory, () -> team),
+                new MultiPartitionFetch(
+                        new MultiPartitionFetch.Limits(1, LIMIT, waitMs, false),
+                        new FetchReadAhead(diskMemory, tierMemory, () -> team),
                         () -> {});
         fetch.add(
                 trio.leader(),
-                new SharedFetch.Wanted(
+                new MultiPartitionFetch.Wanted(
                         trio.leader().log().group(), KafkaOffsets.ANY_TERM, 1, 150_000),
                 Reply.of(_ -> answered.add(team), _ -> {}));
         fetch.start();

@@ -3,7 +3,7 @@ package io.hadron.control.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.hadron.control.copy.CopyChannel;
+import io.hadron.control.copy.CopyPushChannel;
 import io.hadron.control.copy.CopyWindow;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Feed;
@@ -28,14 +28,14 @@ final class TrioCopy implements Feed<CopyOpened, CopyPush> {
     final List<ByteBuffer> parts = new ArrayList<>();
     final List<CopyPush> headers = new ArrayList<>();
     private final List<ByteString> lineages = new ArrayList<>();
-    final CopyChannel channel;
+    final CopyPushChannel channel;
 
     /** "proven", "unproven", or the name of an error. */
     String result = "";
 
     TrioCopy(Trio source, CopyOpenRequest.Builder request, CopyWindow window, boolean newest) {
         channel =
-                new CopyChannel(
+                new CopyPushChannel(
                         source.leader(),
                         request.build(),
                         this,

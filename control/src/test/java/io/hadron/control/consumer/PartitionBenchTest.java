@@ -2,7 +2,7 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.control.fetch.ReadChannel;
+import io.hadron.control.fetch.ReaderPushChannel;
 import io.hadron.control.session.Reply;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
@@ -152,10 +152,11 @@ class PartitionBenchTest extends OnePartition {
     void whoeverWaitsIsAnsweredWhenThePartitionIsDeleted() throws InterruptedException {
         try (PartitionBench bench = bench(false)) {
             long member = holdFive(bench);
-            ReadChannel idle =
+            ReaderPushChannel idle =
                     bench.ask(() -> {
-                        ReadChannel opened =
-                                new ReadChannel(bench.partition, bench.session.channel(200), 1, 0);
+                        ReaderPushChannel opened =
+                                new ReaderPushChannel(
+                                        bench.partition, bench.session.channel(200), 1, 0);
                         opened.start();
                         return opened;
                     });

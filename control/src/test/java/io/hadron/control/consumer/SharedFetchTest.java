@@ -2,9 +2,9 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.control.fetch.FetchAhead;
-import io.hadron.control.fetch.Fetched;
-import io.hadron.control.fetch.SharedFetch;
+import io.hadron.control.fetch.FetchReadAhead;
+import io.hadron.control.fetch.MultiPartitionFetch;
+import io.hadron.control.fetch.PartitionFetchResult;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ReadMemory;
@@ -25,12 +25,12 @@ class SharedFetchTest extends OnePartition {
     private static final int FOR_LONG = 60_000;
 
     /** A fetch that names the partition several times. */
-    private static final class Fetching implements Reply<Fetched> {
+    private static final class Fetching implements Reply<PartitionFetchResult> {
         final List<Payload> batches = new CopyOnWriteArrayList<>();
         final List<Failure> failures = new CopyOnWriteArrayList<>();
         final AtomicInteger ends = new AtomicInteger();
         final List<Long> offsets = new CopyOnWriteArrayList<>();
-        final SharedFetch fetch;
+        final MultiPartitionFetch fetch;
 
         Fetching(PartitionBench bench, int minBytes, int maxBytes, int times) {
             this(
@@ -38,7 +38,7 @@ class SharedFetchTest extends OnePartition {
                     minBytes,
                     maxBytes,
                     times,
-                    new FetchAhead(new ReadMemory(0), new Shares(0), () -> Team.UNLIMITED),
+                    new FetchReadAhead(new ReadMemory(0), new Shares(0), () -> Team.UNLIMITED),
                     0);
         }
 
@@ -47,17 +47,17 @@ class SharedFetchTest extends OnePartition {
                 int minBytes,
                 int maxBytes,
                 int times,
-                FetchAhead ahead,
+                FetchReadAhead ahead,
                 long offset) {
             fetch =
-                    new SharedFetch(
-                            new SharedFetch.Limits(minBytes, maxBytes, FOR_LONG, false),
+                    new MultiPartitionFetch(
+                            new MultiPartitionFetch.Limits(minBytes, maxBytes, FOR_LONG, false),
                             ahead,
                             ends::incrementAndGet);
             for (int i = 0; i < times; i++) {
                 fetch.add(
                         bench.partition,
-                        new SharedFetch.Wanted(
+                        new MultiPartitionFetch.Wanted(
                                 PartitionBench.STREAM_GROUP,
                                 KafkaOffsets.ANY_TERM,
                                 offset,
@@ -68,7 +68,7 @@ class SharedFetchTest extends OnePartition {
         }
 
         @Override
-        public void answer(Fetched value, List<Payload> found) {
+        public void answer(PartitionFetchResult value, List<Payload> found) {
             batches.addAll(found);
             found.forEach(it -> offsets.add(BatchView.of(it.bytes(), 0).baseOffset()));
         }
@@ -93,7 +93,7 @@ class SharedFetchTest extends OnePartition {
     @Test
     void aReaderOfTheDiskIsReadAheadAndMayJumpOrLeave() throws InterruptedException {
         ReadMemory memory = new ReadMemory(5_000);
-        FetchAhead ahead = new FetchAhead(memory, new Shares(0), () -> Team.UNLIMITED);
+        FetchReadAhead ahead = new FetchReadAhead(memory, new Shares(0), () -> Team.UNLIMITED);
         try (var bench = new PartitionBench(disk, groups, 1, StorageLimits.DEFAULT, 0)) {
             for (int i = 0; i < 30; i++) {
                 append(bench, i);
@@ -128,7 +128,8 @@ class SharedFetchTest extends OnePartition {
                             1,
                             1 << 20,
                             1,
-                            new FetchAhead(new ReadMemory(0), new Shares(0), () -> Team.UNLIMITED),
+                            new FetchReadAhead(
+                                    new ReadMemory(0), new Shares(0), () -> Team.UNLIMITED),
                             2);
             assertThat(bench.ask(bench.partition.log()::committedEnd)).isEqualTo(1);
 

@@ -14,7 +14,7 @@ import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.pipeline.PipelineTerm;
-import io.hadron.control.quota.DiskSurvey;
+import io.hadron.control.quota.DiskUsageSurvey;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Identity;
 import io.hadron.control.session.TrafficObserver;
@@ -131,7 +131,7 @@ final class LocalNode implements AutoCloseable {
                                 mode.word()));
         director = director();
         var disks =
-                new DiskSurvey(
+                new DiskUsageSurvey(
                         SELF,
                         group -> shard.store().bounds(group).sizeBytes(),
                         partitions.quotas());

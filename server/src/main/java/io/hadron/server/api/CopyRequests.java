@@ -1,6 +1,6 @@
 package io.hadron.server.api;
 
-import io.hadron.control.copy.CopyChannel;
+import io.hadron.control.copy.CopyPushChannel;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
@@ -25,10 +25,10 @@ record CopyRequests(PartitionLookup lookup, FreshMetadata fresh) {
                             .build());
         }
         StreamController partition = lookup.partition(request.getGroup());
-        CopyChannel channel;
+        CopyPushChannel channel;
         try {
             channel =
-                    new CopyChannel(
+                    new CopyPushChannel(
                             partition,
                             request,
                             feed,
@@ -41,7 +41,7 @@ record CopyRequests(PartitionLookup lookup, FreshMetadata fresh) {
         partition.shard().execute(channel::start);
     }
 
-    private record OnShard(Shard shard, CopyChannel channel) implements Channels.Source {
+    private record OnShard(Shard shard, CopyPushChannel channel) implements Channels.Source {
         @Override
         public void grant(Credit credit) {
             shard.execute(() -> channel.grant(credit.getAdd()));

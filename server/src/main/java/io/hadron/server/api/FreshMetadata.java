@@ -1,6 +1,6 @@
 package io.hadron.server.api;
 
-import io.hadron.control.copy.TermCheck;
+import io.hadron.control.copy.SuccessorCheck;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.proto.ErrorCode;
@@ -46,7 +46,7 @@ public final class FreshMetadata {
         }
     }
 
-    /** A {@link TermCheck}. Any thread. */
+    /** A {@link SuccessorCheck}. Any thread. */
     public void isNewest(long group, long term, Consumer<Boolean> then) {
         ClusterController known = controller.get();
         if (known == null) {

@@ -77,7 +77,7 @@ final class PartitionAnswers {
                     .setTombstonesRemovedTo(partition.compaction().tombstonesRemovedTo());
         }
         var tier = partition.tier();
-        return status.setServing(majority && partition.rest().hasFigures())
+        return status.setServing(majority && partition.dormancy().hasFigures())
                 .setLowMark(partition.firstOffset())
                 .setCommittedEnd(partition.log().committedEnd())
                 .setSizeBytes(tier == null ? bounds.sizeBytes() : tier.status().totalBytes())

@@ -1,9 +1,9 @@
 package io.hadron.server.api;
 
-import io.hadron.control.fetch.FetchAhead;
-import io.hadron.control.fetch.Fetched;
-import io.hadron.control.fetch.OffsetQuestion;
-import io.hadron.control.fetch.SharedFetch;
+import io.hadron.control.fetch.FetchReadAhead;
+import io.hadron.control.fetch.KafkaOffsetQuery;
+import io.hadron.control.fetch.MultiPartitionFetch;
+import io.hadron.control.fetch.PartitionFetchResult;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
@@ -23,17 +23,17 @@ public final class PartitionReads {
 
     private final ApiConnection connection;
     private final Handlers node;
-    private final FetchAhead ahead;
+    private final FetchReadAhead ahead;
 
     /** A connection's reads of a stream leave one audit record, as a channel does. */
     private final Set<ObjectId> audited = ConcurrentHashMap.newKeySet();
 
-    public record Part(SharedFetch.Wanted wanted, Reply<Fetched> reply) {}
+    public record Part(MultiPartitionFetch.Wanted wanted, Reply<PartitionFetchResult> reply) {}
 
     public PartitionReads(ApiConnection connection) {
         this.connection = connection;
         this.node = connection.api.handlers;
-        this.ahead = new FetchAhead(node.aheadMemory, node.tierMemory, connection::team);
+        this.ahead = new FetchReadAhead(node.aheadMemory, node.tierMemory, connection::team);
     }
 
     /**
@@ -42,11 +42,11 @@ public final class PartitionReads {
      * @param done runs after the replies, which are called one after another
      * @return an action that ends the wait
      */
-    public Runnable fetch(List<Part> parts, SharedFetch.Limits limits, Runnable done) {
-        SharedFetch fetch = new SharedFetch(limits, ahead, done);
+    public Runnable fetch(List<Part> parts, MultiPartitionFetch.Limits limits, Runnable done) {
+        MultiPartitionFetch fetch = new MultiPartitionFetch(limits, ahead, done);
         boolean failed = false;
         for (Part part : parts) {
-            SharedFetch.Wanted wanted = part.wanted();
+            MultiPartitionFetch.Wanted wanted = part.wanted();
             Needs needs = Needs.partition(Right.CONSUME, wanted.group());
             try {
                 connection.checkpoint.require(FETCH, needs);
@@ -83,14 +83,14 @@ public final class PartitionReads {
      * @param term the term that the caller expects, or -1 for any
      */
     public void ask(
-            long group, long term, OffsetQuestion question, Reply<OffsetQuestion.Found> reply) {
+            long group, long term, KafkaOffsetQuery question, Reply<KafkaOffsetQuery.Found> reply) {
         try {
             connection.checkpoint.require(
                     DataOperations.OFFSET.name(), Needs.partition(Right.VIEW, group));
             StreamController partition = node.read.lookup().consult(group);
             // Sarama repeats a refused question once, without a pause, and then fails.
             partition
-                    .rest()
+                    .dormancy()
                     .afterWake(() -> question.ask(partition, term, connection.team(), reply));
         } catch (RequestFailure e) {
             reply.fail(e.failure());

@@ -257,7 +257,7 @@ final class PipelineRequests {
     /** A dormant partition answers without waking. */
     void figures(PipelineAt at, Reply<PipelineFigures> reply) throws RequestFailure {
         ConsumerController consumers = lookup.partitions().consumersOf(at.getGroup());
-        if (consumers == null || !consumers.partition().rest().isStandIn()) {
+        if (consumers == null || !consumers.partition().dormancy().isStandIn()) {
             ask(at, reply, operations -> operations.figures(at, reply));
             return;
         }

@@ -1,8 +1,8 @@
 package io.hadron.server.api;
 
 import com.google.protobuf.ByteString;
-import io.hadron.control.fetch.FetchCall;
-import io.hadron.control.fetch.ReadChannel;
+import io.hadron.control.fetch.ReaderPushChannel;
+import io.hadron.control.fetch.SingleFetchCall;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
@@ -31,7 +31,7 @@ public record ReadRequests(PartitionLookup lookup) {
 
     void fetch(FetchRequest header, Team team, Reply<FetchResponse> reply) throws RequestFailure {
         StreamController partition = lookup.partition(header.getGroup());
-        FetchCall call = new FetchCall(partition, header, reply).by(team);
+        SingleFetchCall call = new SingleFetchCall(partition, header, reply).by(team);
         partition.shard().execute(call::start);
     }
 
@@ -134,7 +134,7 @@ public record ReadRequests(PartitionLookup lookup) {
                     Consumer<Long> open =
                             from ->
                                     reader.open(
-                                            new ReadChannel(partition, feed, from, credit)
+                                            new ReaderPushChannel(partition, feed, from, credit)
                                                     .after(origin)
                                                     .skipsUndecided(header.getSkipUndecided()));
                     Team team = new ReadRules(partition).teamOf(feed.caller());
@@ -148,7 +148,7 @@ public record ReadRequests(PartitionLookup lookup) {
         private boolean closed;
         private long earlyCredit;
         private final Feed<ReadOpened, ReadPush> feed;
-        private @Nullable ReadChannel channel;
+        private @Nullable ReaderPushChannel channel;
 
         private Reader(StreamController partition, Feed<ReadOpened, ReadPush> feed) {
             this.partition = partition;
@@ -162,7 +162,7 @@ public record ReadRequests(PartitionLookup lookup) {
             }
         }
 
-        void open(ReadChannel opened) {
+        void open(ReaderPushChannel opened) {
             if (!closed) {
                 channel = opened;
                 opened.start();

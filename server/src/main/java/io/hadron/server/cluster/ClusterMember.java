@@ -1,7 +1,7 @@
 package io.hadron.server.cluster;
 
 import io.hadron.control.courier.Couriers;
-import io.hadron.control.quota.DiskSurvey;
+import io.hadron.control.quota.DiskUsageSurvey;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
@@ -83,7 +83,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Measures the use of disk quotas now, and then regularly with the other nodes. */
-    public void surveyDisks(DiskSurvey survey, Supplier<MetadataView> metadata) {
+    public void surveyDisks(DiskUsageSurvey survey, Supplier<MetadataView> metadata) {
         dispatch.sizes = survey::heard;
         SizeReports reports =
                 new SizeReports((node, message) -> {

@@ -48,7 +48,7 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
         Map<ObjectId, List<ConsumerController>> byStream = new LinkedHashMap<>();
         for (StreamController partition : partitions.all()) {
             ConsumerController consumers = partitions.consumersOf(partition.log().group());
-            if (consumers != null && (partition.isServing() || partition.rest().isStandIn())) {
+            if (consumers != null && (partition.isServing() || partition.dormancy().isStandIn())) {
                 byStream.computeIfAbsent(partition.place().stream(), id -> new ArrayList<>())
                         .add(consumers);
             }

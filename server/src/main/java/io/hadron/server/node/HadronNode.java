@@ -1,7 +1,7 @@
 package io.hadron.server.node;
 
 import io.hadron.control.node.Partitions;
-import io.hadron.control.quota.DiskSurvey;
+import io.hadron.control.quota.DiskUsageSurvey;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ClusterController;
 import io.hadron.raft.ControllerHooks;
@@ -315,7 +315,7 @@ public final class HadronNode implements AutoCloseable {
 
     private void watchDiskQuotas(NodeIdentity identity, Store store, HostedGroups groups) {
         var survey =
-                new DiskSurvey(
+                new DiskUsageSurvey(
                         identity.self(),
                         group -> store.bounds(group).sizeBytes(),
                         partitions.quotas());

@@ -142,7 +142,10 @@ record HostedGroups(
         metrics.gauge(
                 "hadron.partitions.dormant",
                 "Dormant partitions of which this node holds a replica",
-                () -> partitions.all().stream().filter(each -> each.rest().isDormant()).count());
+                () ->
+                        partitions.all().stream()
+                                .filter(each -> each.dormancy().isDormant())
+                                .count());
         var systemHost =
                 new SystemWriters.Host(
                         self,

@@ -30,7 +30,7 @@ record PipelineSample(Partitions partitions)
         Map<Shard, List<ConsumerController>> byShard = new HashMap<>();
         for (StreamController partition : partitions.all()) {
             ConsumerController consumers = partitions.consumersOf(partition.log().group());
-            if (consumers != null && (partition.isServing() || partition.rest().isStandIn())) {
+            if (consumers != null && (partition.isServing() || partition.dormancy().isStandIn())) {
                 byShard.computeIfAbsent(partition.shard(), _ -> new ArrayList<>()).add(consumers);
             }
         }

@@ -21,7 +21,7 @@ record StreamSample(Partitions partitions, Store store) implements Supplier<List
             PartitionPlace place = partition.place();
             if (!SystemStreams.contains(place.name()) && !place.name().name().isOwned()) {
                 long bytes =
-                        partition.isServing() || partition.rest().isStandIn()
+                        partition.isServing() || partition.dormancy().isStandIn()
                                 ? store.bounds(partition.log().group()).sizeBytes()
                                 : 0;
                 streams.merge(

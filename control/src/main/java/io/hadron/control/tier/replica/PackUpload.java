@@ -36,7 +36,7 @@ final class PackUpload {
 
     private final StreamController partition;
     private final ReplicaTier tier;
-    private final TierTerm term;
+    private final TierLeaderTerm term;
     private final NodeTier node;
     private final UploadTurns.Turn turn;
     private TierRow row = RowRules.NONE;
@@ -44,7 +44,11 @@ final class PackUpload {
     private long readyMs;
     private long sentBytes;
 
-    PackUpload(StreamController partition, ReplicaTier tier, TierTerm term, UploadTurns.Turn turn) {
+    PackUpload(
+            StreamController partition,
+            ReplicaTier tier,
+            TierLeaderTerm term,
+            UploadTurns.Turn turn) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;
@@ -86,7 +90,7 @@ final class PackUpload {
                         end(
                                 term.rows().wanted().first() > row.first()
                                         ? null
-                                        : TierReads.problemOf(answer));
+                                        : ReplicaTierReader.problemOf(answer));
                     }
                 });
     }

@@ -36,15 +36,15 @@ public final class ReplicaTier implements PartitionTier {
 
     private final StreamController partition;
     private final @Nullable NodeTier node;
-    private final TierReads reads;
-    private final TierChecks checks;
-    private final TierSighting sighting;
+    private final ReplicaTierReader reads;
+    private final LocalLogMonitor checks;
+    private final PackPresenceCheck presence;
 
     /** Outlives the stream in the metadata. */
     private String folder = "";
 
     /** Exists while this replica serves, on a node with a tier. */
-    private @Nullable TierTerm term;
+    private @Nullable TierLeaderTerm term;
 
     /**
      * Outlives a term: the metadata may lag behind its commits, or drop the stream during a read.
@@ -57,9 +57,9 @@ public final class ReplicaTier implements PartitionTier {
     private ReplicaTier(StreamController partition, @Nullable NodeTier node) {
         this.partition = partition;
         this.node = node;
-        this.reads = new TierReads(partition, this);
-        this.checks = new TierChecks(partition, this, partition.diskReads());
-        this.sighting = new TierSighting(partition, this);
+        this.reads = new ReplicaTierReader(partition, this);
+        this.checks = new LocalLogMonitor(partition, this, partition.diskReads());
+        this.presence = new PackPresenceCheck(partition, this);
         String _ = folder();
     }
 
@@ -72,7 +72,7 @@ public final class ReplicaTier implements PartitionTier {
     public void lead() {
         ControlGroup group = partition.controlGroup();
         if (node != null && group != null) {
-            term = new TierTerm(partition, this, node, group);
+            term = new TierLeaderTerm(partition, this, node, group);
             term.prepare();
         }
         rowChanged();
@@ -250,7 +250,7 @@ public final class ReplicaTier implements PartitionTier {
                 Objects.requireNonNull(row.newest()),
                 row.first(),
                 gaps(),
-                new OwnPacks(partition.log().origins()));
+                new PackOriginCheck(partition.log().origins()));
     }
 
     String folder() {
@@ -333,21 +333,21 @@ public final class ReplicaTier implements PartitionTier {
 
     @Override
     public long seenUpTo(long mark) {
-        return sighting.limit(mark);
+        return presence.limit(mark);
     }
 
     @Override
     public void withdrawUnseen() {
-        sighting.report(null);
+        presence.report(null);
     }
 
     @Override
     public @Nullable Recall dueRecall(boolean beganInTier) {
-        return TierRecall.due(partition, this, beganInTier);
+        return LostIdRecall.due(partition, this, beganInTier);
     }
 
-    TierSighting sighting() {
-        return sighting;
+    PackPresenceCheck presence() {
+        return presence;
     }
 
     @Override
@@ -359,15 +359,15 @@ public final class ReplicaTier implements PartitionTier {
         return node;
     }
 
-    @Nullable TierTerm term() {
+    @Nullable TierLeaderTerm term() {
         return term;
     }
 
-    TierReads reads() {
+    ReplicaTierReader reads() {
         return reads;
     }
 
-    TierChecks checks() {
+    LocalLogMonitor checks() {
         return checks;
     }
 }

@@ -19,7 +19,7 @@ public final class UploadBacklog {
      */
     public String obstacle(StreamController partition, boolean waits) {
         ReplicaTier tier = partition.tier() instanceof ReplicaTier own ? own : null;
-        TierTerm term = tier == null ? null : tier.term();
+        TierLeaderTerm term = tier == null ? null : tier.term();
         LocalRetention local = partition.spec().retention().local();
         if (tier == null || term == null || local == null) {
             return "";

@@ -1,6 +1,6 @@
 package io.hadron.kafka.records;
 
-import io.hadron.control.fetch.OffsetQuestion;
+import io.hadron.control.fetch.KafkaOffsetQuery;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -95,21 +95,21 @@ record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
         if (stream != null && Topics.isCompactOnly(stream)) {
             throw Errors.POLICY_VIOLATION.exception();
         }
-        long end = ask(target, new OffsetQuestion.End(false));
+        long end = ask(target, new KafkaOffsetQuery.End(false));
         long before = offset == DeleteRecordsRequest.HIGH_WATERMARK ? end : offset;
         if (before < 0 || before > end) {
             throw Errors.OFFSET_OUT_OF_RANGE.exception();
         }
         ExactTrims trims = new ExactTrims(exchange.door());
-        if (before <= ask(target, new OffsetQuestion.Start())) {
+        if (before <= ask(target, new KafkaOffsetQuery.Start())) {
             // Kafka Streams asks at every commit, and a trim each time would fill the audit trail.
             return begin(reply -> trims.confirm(target.group(), before, reply));
         }
         return begin(reply -> trims.before(target.group(), before, reply));
     }
 
-    private long ask(Target target, OffsetQuestion question) throws InterruptedException {
-        Future<OffsetQuestion.Found> found =
+    private long ask(Target target, KafkaOffsetQuery question) throws InterruptedException {
+        Future<KafkaOffsetQuery.Found> found =
                 begin(reply ->
                         Reads.door(exchange)
                                 .ask(target.group(), KafkaOffsets.ANY_TERM, question, reply));

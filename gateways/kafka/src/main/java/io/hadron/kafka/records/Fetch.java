@@ -1,7 +1,7 @@
 package io.hadron.kafka.records;
 
-import io.hadron.control.fetch.Fetched;
-import io.hadron.control.fetch.SharedFetch;
+import io.hadron.control.fetch.MultiPartitionFetch;
+import io.hadron.control.fetch.PartitionFetchResult;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
@@ -93,7 +93,7 @@ final class Fetch {
                         .setRecords(PayloadRecords.EMPTY);
         if (target.isFound()) {
             var wanted =
-                    new SharedFetch.Wanted(
+                    new MultiPartitionFetch.Wanted(
                             target.group(),
                             asked.currentLeaderEpoch(),
                             asked.fetchOffset(),
@@ -111,7 +111,7 @@ final class Fetch {
     private void start() {
         FetchRequestData request = exchange.request().data();
         var limits =
-                new SharedFetch.Limits(
+                new MultiPartitionFetch.Limits(
                         request.minBytes(),
                         (int) Math.min(request.maxBytes(), exchange.allowance()),
                         failed ? 0 : request.maxWaitMs(),
@@ -129,8 +129,8 @@ final class Fetch {
      * kafka-python 2.0 and kafka-go send versions up to 10, and would deliver that marker as a
      * record.
      */
-    private boolean needsMarker(Fetched fetched, List<Payload> batches) {
-        return fetched.passed() != Fetched.NONE
+    private boolean needsMarker(PartitionFetchResult fetched, List<Payload> batches) {
+        return fetched.passed() != PartitionFetchResult.NONE
                 && (exchange.version() >= INNER_MARKERS_SINCE
                         || batches.isEmpty()
                         || BatchView.of(batches.getLast().bytes(), 0).nextOffset()
@@ -150,7 +150,7 @@ final class Fetch {
                         .buffer());
     }
 
-    private final class PartitionReply implements Reply<Fetched> {
+    private final class PartitionReply implements Reply<PartitionFetchResult> {
         private final long group;
         private final FetchPartition asked;
         private final PartitionData answer;
@@ -162,7 +162,7 @@ final class Fetch {
         }
 
         @Override
-        public void answer(Fetched fetched, List<Payload> batches) {
+        public void answer(PartitionFetchResult fetched, List<Payload> batches) {
             List<Payload> all = batches;
             if (needsMarker(fetched, batches)) {
                 all = new ArrayList<>(batches);

@@ -1,7 +1,7 @@
 package io.hadron.kafka.records;
 
-import io.hadron.control.fetch.OffsetQuestion;
-import io.hadron.control.fetch.OffsetQuestion.Found;
+import io.hadron.control.fetch.KafkaOffsetQuery;
+import io.hadron.control.fetch.KafkaOffsetQuery.Found;
 import io.hadron.control.session.Reply;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.records.Targets.Target;
@@ -35,7 +35,7 @@ record OffsetRequests(Lookups lookups) {
     private static final short PENDING_UPLOAD_SINCE = 11;
 
     private record Question(
-            Target target, int epoch, OffsetQuestion asked, BiConsumer<Errors, Found> answer) {}
+            Target target, int epoch, KafkaOffsetQuery asked, BiConsumer<Errors, Found> answer) {}
 
     void list(Exchange<ListOffsetsRequest> exchange) {
         lookups.run(exchange, targets(exchange), targets -> planList(exchange, targets));
@@ -62,7 +62,7 @@ record OffsetRequests(Lookups lookups) {
                 int index = asked.partitionIndex();
                 var answer = new ListOffsetsPartitionResponse().setPartitionIndex(index);
                 answers.partitions().add(answer);
-                OffsetQuestion question =
+                KafkaOffsetQuery question =
                         question(asked.timestamp(), committedOnly, request.version());
                 if (request.duplicatePartitions()
                         .contains(new TopicPartition(topic.name(), index))) {
@@ -82,28 +82,28 @@ record OffsetRequests(Lookups lookups) {
         return () -> ask(exchange, questions, new ListOffsetsResponse(response));
     }
 
-    private static @Nullable OffsetQuestion question(
+    private static @Nullable KafkaOffsetQuery question(
             long timestamp, boolean committedOnly, short version) {
         if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
-            return new OffsetQuestion.Start();
+            return new KafkaOffsetQuery.Start();
         }
         if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP && version >= LOCAL_SINCE) {
-            return new OffsetQuestion.LocalStart();
+            return new KafkaOffsetQuery.LocalStart();
         }
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
-            return new OffsetQuestion.End(committedOnly);
+            return new KafkaOffsetQuery.End(committedOnly);
         }
         if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_SINCE) {
-            return new OffsetQuestion.Youngest(committedOnly);
+            return new KafkaOffsetQuery.Youngest(committedOnly);
         }
         if (timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP && version >= TIERED_SINCE) {
-            return new OffsetQuestion.LastTiered();
+            return new KafkaOffsetQuery.LastTiered();
         }
         if (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP
                 && version >= PENDING_UPLOAD_SINCE) {
-            return new OffsetQuestion.FirstPending();
+            return new KafkaOffsetQuery.FirstPending();
         }
-        return timestamp < 0 ? null : new OffsetQuestion.AtTime(timestamp, committedOnly);
+        return timestamp < 0 ? null : new KafkaOffsetQuery.AtTime(timestamp, committedOnly);
     }
 
     private static BiConsumer<Errors, Found> into(
@@ -138,7 +138,7 @@ record OffsetRequests(Lookups lookups) {
                         new Question(
                                 finder.apply(asked.partition()),
                                 asked.currentLeaderEpoch(),
-                                new OffsetQuestion.EndOfTerm(asked.leaderEpoch()),
+                                new KafkaOffsetQuery.EndOfTerm(asked.leaderEpoch()),
                                 into(answer)));
             }
         }

@@ -1,6 +1,6 @@
 package io.hadron.server.api.backup;
 
-import io.hadron.control.copy.PartitionEnds;
+import io.hadron.control.copy.BackupEndLookup;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.CommitGate;
@@ -222,7 +222,7 @@ record BackupAnswers(NodeParts parts) {
             StreamController partition = parts.lookup().partition(request.getGroups(i));
             ends.add(
                     ShardCalls.ask(
-                            partition.shard(), reply -> PartitionEnds.read(partition, reply)));
+                            partition.shard(), reply -> BackupEndLookup.read(partition, reply)));
         }
         EndsResponse.Builder response = EndsResponse.newBuilder();
         for (int i = 0, bytes = 0; i < ends.size() && bytes < PAGE_BYTES; i++) {

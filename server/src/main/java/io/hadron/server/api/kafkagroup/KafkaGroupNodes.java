@@ -145,10 +145,10 @@ public final class KafkaGroupNodes {
 
     private CompletableFuture<KafkaLag> lag(KafkaLagQuestion question, long patienceMs) {
         StreamController partition = lookup.partitions().peek(question.getGroup());
-        if (partition == null || !partition.rest().isStandIn()) {
+        if (partition == null || !partition.dormancy().isStandIn()) {
             var _ = lookup.partitions().consult(question.getGroup());
         }
-        if (partition == null || !(partition.isServing() || partition.rest().isStandIn())) {
+        if (partition == null || !(partition.isServing() || partition.dormancy().isStandIn())) {
             return CompletableFuture.completedFuture(
                     unknownLag("node " + node.self() + " does not serve the partition"));
         }
@@ -184,7 +184,7 @@ public final class KafkaGroupNodes {
     }
 
     private static KafkaLag endBefore(StreamController partition, long term) {
-        if (!partition.rest().hasFigures() || partition.log().term() < term) {
+        if (!partition.dormancy().hasFigures() || partition.log().term() < term) {
             return unknownLag(partition.place() + " is starting");
         }
         long end = partition.log().terms().endOf(term - 1, partition.log().committedEnd());

@@ -151,7 +151,7 @@ public record LedTiers(NodeId self, Supplier<MetadataView> metadata, Partitions 
     private TierPartitionStatus status(
             MetadataView view, ControlGroup group, StreamController partition) {
         var tier = partition.tier();
-        if (!partition.rest().hasFigures()) {
+        if (!partition.dormancy().hasFigures()) {
             return unknown(view, group, "it has no leader that serves");
         }
         if (tier == null) {

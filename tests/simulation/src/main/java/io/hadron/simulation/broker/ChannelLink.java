@@ -4,7 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.hadron.control.consumer.ChannelTable;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.Settlements;
-import io.hadron.control.fetch.ReadChannel;
+import io.hadron.control.fetch.ReaderPushChannel;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
@@ -143,8 +143,8 @@ public final class ChannelLink {
                 refuse();
                 return;
             }
-            ReadChannel reader =
-                    new ReadChannel(
+            ReaderPushChannel reader =
+                    new ReaderPushChannel(
                             partition,
                             new LinkFeed<>(),
                             Math.max(from, partition.firstOffset()),

@@ -1,6 +1,6 @@
 package io.hadron.simulation.broker;
 
-import io.hadron.control.fetch.FetchCall;
+import io.hadron.control.fetch.SingleFetchCall;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ProduceCall;
@@ -102,6 +102,6 @@ public final class CompactedLink {
                         link.refuse();
                     }
                 };
-        atLeader(partition -> new FetchCall(partition, request, reply).start());
+        atLeader(partition -> new SingleFetchCall(partition, request, reply).start());
     }
 }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.consumer.ProgressReader;
 import io.hadron.control.consumer.StateCalls;
-import io.hadron.control.copy.PartitionEnds;
+import io.hadron.control.copy.BackupEndLookup;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
@@ -75,7 +75,7 @@ public record CopyDoor(Broker broker, long group) {
     }
 
     public void end(Reply<PartitionEnd> reply) {
-        atPartition(reply, partition -> PartitionEnds.read(partition, reply));
+        atPartition(reply, partition -> BackupEndLookup.read(partition, reply));
     }
 
     public void progress(SchemaObject owner, Reply<ProgressPage> reply) {

@@ -1,6 +1,6 @@
 package io.hadron.simulation.broker;
 
-import io.hadron.control.copy.CopyChannel;
+import io.hadron.control.copy.CopyPushChannel;
 import io.hadron.control.copy.CopyWindow;
 import io.hadron.control.session.Payload;
 import io.hadron.control.stream.StreamController;
@@ -34,7 +34,7 @@ public final class CopyLink {
     private final long number;
 
     /** Belongs to the broker's side. */
-    private @Nullable CopyChannel channel;
+    private @Nullable CopyPushChannel channel;
 
     public CopyLink(Broker broker, CopyOpenRequest.Builder request, Dice dice, Listener listener) {
         this.broker = broker;
@@ -88,8 +88,9 @@ public final class CopyLink {
             link.refuse();
             return;
         }
-        CopyChannel opened =
-                new CopyChannel(partition, request, new Pushes(), new CopyWindow(), this::isNewest);
+        CopyPushChannel opened =
+                new CopyPushChannel(
+                        partition, request, new Pushes(), new CopyWindow(), this::isNewest);
         channel = opened;
         link.claim(opened::close);
         opened.start();

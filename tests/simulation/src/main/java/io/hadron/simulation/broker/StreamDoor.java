@@ -1,6 +1,6 @@
 package io.hadron.simulation.broker;
 
-import io.hadron.control.fetch.FetchCall;
+import io.hadron.control.fetch.SingleFetchCall;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ProduceAnswer;
@@ -236,7 +236,7 @@ public final class StreamDoor {
                         .setMaxBytes(FETCH_BYTES)
                         .setMaxWaitMs(50)
                         .build();
-        FetchCall call = new FetchCall(partition, request, new Reader(from, reply));
+        SingleFetchCall call = new SingleFetchCall(partition, request, new Reader(from, reply));
         broker.shard().execute(call::start);
     }
 

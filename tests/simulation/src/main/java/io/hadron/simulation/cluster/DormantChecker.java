@@ -125,7 +125,7 @@ final class DormantChecker {
         StreamController partition = process.partitions().peek(id);
         ConsumerController consumers = process.partitions().peekConsumers(id);
         return partition != null
-                ? partition.rest().hasFigures()
+                ? partition.dormancy().hasFigures()
                 : consumers != null && consumers.standsIn();
     }
 

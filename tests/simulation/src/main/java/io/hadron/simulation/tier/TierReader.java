@@ -1,7 +1,7 @@
 package io.hadron.simulation.tier;
 
-import io.hadron.control.fetch.FetchCall;
-import io.hadron.control.fetch.ReadChannel;
+import io.hadron.control.fetch.ReaderPushChannel;
+import io.hadron.control.fetch.SingleFetchCall;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
@@ -76,13 +76,13 @@ final class TierReader extends TierClient {
     private final class Channel {
         private final Session session;
         private final StreamController partition;
-        private final ReadChannel reader;
+        private final ReaderPushChannel reader;
 
         Channel(Session session, StreamController partition) {
             this.session = session;
             this.partition = partition;
             this.reader =
-                    new ReadChannel(
+                    new ReaderPushChannel(
                             partition,
                             session.feed(this::pushed, failure -> failed(partition, failure)),
                             position,
@@ -125,7 +125,7 @@ final class TierReader extends TierClient {
                         answers.end(failure);
                     }
                 };
-        new FetchCall(partition, request, reply).start();
+        new SingleFetchCall(partition, request, reply).start();
     }
 
     private void take(

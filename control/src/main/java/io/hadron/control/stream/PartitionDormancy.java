@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks how long a partition has been unused, and lets a stand-in answer for it. Shard thread
  * only, except for methods documented otherwise.
  */
-public final class PartitionRest {
+public final class PartitionDormancy {
     private static final long LONGEST_WAKE_MS = 2_000;
     private static final long SHORTEST_PAUSE_MS = 5;
 
@@ -25,7 +25,7 @@ public final class PartitionRest {
     private long seenOffsets;
     private long sinceMs;
 
-    PartitionRest(StreamController partition) {
+    PartitionDormancy(StreamController partition) {
         this.partition = partition;
     }
 

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * Pushes a partition to a copy during one term, after the check of the copy's proof. Shard thread
  * only, except the constructor.
  */
-public final class CopyChannel implements PartitionReader {
+public final class CopyPushChannel implements PartitionReader {
     private static final long RETRY_MS = 50;
     private static final long BEAT_MS = 1_000;
     private static final int PUSH_BYTES = 1 << 20;
@@ -33,7 +33,7 @@ public final class CopyChannel implements PartitionReader {
     private final StreamController partition;
     private final Feed<CopyOpened, CopyPush> feed;
     private final CopyWindow window;
-    private final TermCheck terms;
+    private final SuccessorCheck terms;
     private final Continuity proof;
     private final long lastOrigin;
     private final CopyCursor cursor;
@@ -68,12 +68,12 @@ public final class CopyChannel implements PartitionReader {
      *
      * @throws IllegalArgumentException if the request is malformed
      */
-    public CopyChannel(
+    public CopyPushChannel(
             StreamController partition,
             CopyOpenRequest request,
             Feed<CopyOpened, CopyPush> feed,
             CopyWindow window,
-            TermCheck terms) {
+            SuccessorCheck terms) {
         this.partition = partition;
         this.feed = feed;
         this.window = window;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Pushes committed batches to one reader while the reader has credit and its socket keeps up. Shard
  * thread only.
  */
-public final class ReadChannel implements PartitionReader {
+public final class ReaderPushChannel implements PartitionReader {
     private static final long RETRY_MS = 50;
     private static final int PUSH_BYTES = 1 << 20;
     private static final long MAX_PENDING_BYTES = 4L << 20;
@@ -49,9 +49,9 @@ public final class ReadChannel implements PartitionReader {
     private long readMs;
 
     /** Exists while the reader waits for the tier. */
-    private @Nullable WaitNotices waiting;
+    private @Nullable TierWaitNotices waiting;
 
-    public ReadChannel(
+    public ReaderPushChannel(
             StreamController partition,
             Feed<ReadOpened, ReadPush> feed,
             long from,
@@ -67,13 +67,13 @@ public final class ReadChannel implements PartitionReader {
      * Sets whether records of open transactions are left out. Otherwise the reader waits for their
      * outcome.
      */
-    public ReadChannel skipsUndecided(boolean skips) {
+    public ReaderPushChannel skipsUndecided(boolean skips) {
         skipsUndecided = skips;
         return this;
     }
 
     /** Sets the origin that the reader has seen just before its start; null = any. */
-    public ReadChannel after(@Nullable Long origin) {
+    public ReaderPushChannel after(@Nullable Long origin) {
         originBefore = origin;
         return this;
     }
@@ -251,7 +251,7 @@ public final class ReadChannel implements PartitionReader {
     /** Clients of all versions take a push without batches. */
     private void tell(ReadResult.TierWait wait) {
         if (waiting == null) {
-            waiting = new WaitNotices(readMs);
+            waiting = new TierWaitNotices(readMs);
         }
         if (!closed && waiting.take(partition.clock().millis())) {
             String cause = new ReadRules(partition).failure(wait).getMessage();

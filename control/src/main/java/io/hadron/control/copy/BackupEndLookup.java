@@ -9,8 +9,8 @@ import io.hadron.core.compaction.Marks;
 import io.hadron.core.consumer.OffsetRanges;
 
 /** Tells a backup where a partition ends. Shard thread only. */
-public final class PartitionEnds {
-    private PartitionEnds() {}
+public final class BackupEndLookup {
+    private BackupEndLookup() {}
 
     public static void read(StreamController partition, Reply<PartitionEnd> reply) {
         if (!partition.isServing()) {

@@ -5,7 +5,7 @@ import io.hadron.proto.batch.Origins;
 import java.util.function.Predicate;
 
 /** Tells whether a pack has the records of a log. Equal origins at its last offset prove that. */
-record OwnPacks(Origins origins) implements Predicate<Catalog.Stored> {
+record PackOriginCheck(Origins origins) implements Predicate<Catalog.Stored> {
     @Override
     public boolean test(Catalog.Stored pack) {
         long last = pack.ref().end() - 1;

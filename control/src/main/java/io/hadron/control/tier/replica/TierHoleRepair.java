@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
  * deleted them before tiering began, or a forced recovery of the cluster controller has lost the
  * rows of their packs. Shard thread only.
  */
-final class TierHole {
-    private static final Logger LOG = LoggerFactory.getLogger(TierHole.class);
+final class TierHoleRepair {
+    private static final Logger LOG = LoggerFactory.getLogger(TierHoleRepair.class);
 
     private final StreamController partition;
     private final ReplicaTier tier;
-    private final TierTerm term;
+    private final TierLeaderTerm term;
     private @Nullable TierProblem problem;
     private boolean searching;
 
-    TierHole(StreamController partition, ReplicaTier tier, TierTerm term) {
+    TierHoleRepair(StreamController partition, ReplicaTier tier, TierLeaderTerm term) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;
@@ -99,7 +99,7 @@ final class TierHole {
     }
 
     private void searched(TierRow row, TierAnswer<TierRow> answer) {
-        problem = TierReads.problemOf(answer);
+        problem = ReplicaTierReader.problemOf(answer);
         if (answer instanceof TierAnswer.Found<TierRow>(TierRow adopted)
                 && row.equals(term.rows().wanted())) {
             term.rows().want(adopted);

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * way, so disk and consumer would otherwise take turns. Only a reader that has continued within a
  * second gets such reads. Each partition's entry belongs to its shard.
  */
-public final class FetchAhead {
+public final class FetchReadAhead {
     private static final long KEEP_MS = 1_000;
 
-    final TierFetches tier;
+    final ConnectionTierReads tier;
 
     private final ReadMemory memory;
     private final Map<StreamController, Next> expected = new ConcurrentHashMap<>();
@@ -39,8 +39,8 @@ public final class FetchAhead {
      * @param memory shared by all connections of the node
      * @param tierMemory the same for reads from the tier
      */
-    public FetchAhead(ReadMemory memory, Shares tierMemory, Supplier<Team> team) {
-        this.tier = new TierFetches(tierMemory, team);
+    public FetchReadAhead(ReadMemory memory, Shares tierMemory, Supplier<Team> team) {
+        this.tier = new ConnectionTierReads(tierMemory, team);
         this.memory = memory;
     }
 
@@ -113,7 +113,7 @@ public final class FetchAhead {
         boolean handOver(@Nullable Consumer<ReadResult> reader) {
             expected.remove(partition);
             expiry.cancel();
-            taker = reader == null ? FetchAhead::release : reader;
+            taker = reader == null ? FetchReadAhead::release : reader;
             if (result != null) {
                 arrived(result);
             }

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * replicas learn them, and the next leader goes on after the last note. New records wait until the
  * end. One instance serves one term. Shard thread only.
  */
-final class TierRecall implements PartitionTier.Recall {
-    private static final Logger LOG = LoggerFactory.getLogger(TierRecall.class);
+final class LostIdRecall implements PartitionTier.Recall {
+    private static final Logger LOG = LoggerFactory.getLogger(LostIdRecall.class);
     private static final int READ_BYTES = 256 << 10;
 
     /** The most that a new leader reads again. */
@@ -61,7 +61,7 @@ final class TierRecall implements PartitionTier.Recall {
     /** Set by the thread that answers a read. */
     private volatile long damageEnd;
 
-    private TierRecall(
+    private LostIdRecall(
             StreamController partition, ReplicaTier tier, long start, long next, long end) {
         this.partition = partition;
         this.tier = tier;
@@ -73,7 +73,7 @@ final class TierRecall implements PartitionTier.Recall {
     }
 
     /** Returns the recall that a new leader must begin or continue, or null. */
-    static @Nullable TierRecall due(
+    static @Nullable LostIdRecall due(
             StreamController partition, ReplicaTier tier, boolean beganInTier) {
         ReplicaLog log = partition.log();
         RecallNote last = partition.tables().recalled();
@@ -88,13 +88,13 @@ final class TierRecall implements PartitionTier.Recall {
         if (end <= Math.max(Math.max(survived, last.end()), tier.row().first())) {
             return last.isLast()
                     ? null
-                    : new TierRecall(partition, tier, last.start(), last.next(), last.end());
+                    : new LostIdRecall(partition, tier, last.start(), last.next(), last.end());
         }
         // The packs may differ from batches that were not known to be committed.
         long from = Math.min(survived, tier.committedBeforeTerm());
         return last.isLast()
-                ? new TierRecall(partition, tier, from, from, end)
-                : new TierRecall(
+                ? new LostIdRecall(partition, tier, from, from, end)
+                : new LostIdRecall(
                         partition,
                         tier,
                         Math.min(from, last.start()),
@@ -177,7 +177,7 @@ final class TierRecall implements PartitionTier.Recall {
     private void read() {
         Team team = new ReadRules(partition).ownTeam();
         damageEnd = 0;
-        TierReads.Question<List<StoredBatch>> question =
+        ReplicaTierReader.Question<List<StoredBatch>> question =
                 (reads, packs, then) ->
                         reads.read(
                                 packs,

@@ -9,33 +9,33 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.proto.wire.Failure;
 
 /** A question about the offsets of a partition, as Kafka's protocol asks it. */
-public sealed interface OffsetQuestion {
+public sealed interface KafkaOffsetQuery {
     /** A field without a value is -1. */
     record Found(long offset, long term, long timestampMs) {
         public static final Found NOTHING = new Found(-1, -1, -1);
     }
 
-    record Start() implements OffsetQuestion {}
+    record Start() implements KafkaOffsetQuery {}
 
-    record End(boolean committedOnly) implements OffsetQuestion {}
+    record End(boolean committedOnly) implements KafkaOffsetQuery {}
 
     /** The first visible record with this timestamp or a later one. */
-    record AtTime(long timeMs, boolean committedOnly) implements OffsetQuestion {}
+    record AtTime(long timeMs, boolean committedOnly) implements KafkaOffsetQuery {}
 
     /** The first visible record with the highest timestamp. */
-    record Youngest(boolean committedOnly) implements OffsetQuestion {}
+    record Youngest(boolean committedOnly) implements KafkaOffsetQuery {}
 
     /** The first offset on the leader's disk. */
-    record LocalStart() implements OffsetQuestion {}
+    record LocalStart() implements KafkaOffsetQuery {}
 
     /** The last offset in the tier. */
-    record LastTiered() implements OffsetQuestion {}
+    record LastTiered() implements KafkaOffsetQuery {}
 
     /** The first offset that a tiered partition still has to upload. */
-    record FirstPending() implements OffsetQuestion {}
+    record FirstPending() implements KafkaOffsetQuery {}
 
     /** The end of the last term that is not above this one. */
-    record EndOfTerm(long term) implements OffsetQuestion {}
+    record EndOfTerm(long term) implements KafkaOffsetQuery {}
 
     /** Answers on the partition's shard, which must also be the caller. */
     default void ask(StreamController partition, long expectedTerm, Team team, Reply<Found> reply) {
@@ -52,9 +52,9 @@ public sealed interface OffsetQuestion {
             case End(boolean committedOnly) ->
                     reply.answer(new Found(offsets.end(committedOnly), log.term(), -1));
             case AtTime(long timeMs, boolean committedOnly) ->
-                    new RecordSearch(offsets, committedOnly, team, reply).atTime(timeMs);
+                    new RecordTimeSearch(offsets, committedOnly, team, reply).atTime(timeMs);
             case Youngest(boolean committedOnly) ->
-                    new RecordSearch(offsets, committedOnly, team, reply).youngest();
+                    new RecordTimeSearch(offsets, committedOnly, team, reply).youngest();
             case LastTiered() ->
                     reply.answer(
                             offsets.tierEnd() > offsets.start()

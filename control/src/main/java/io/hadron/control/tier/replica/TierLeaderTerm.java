@@ -14,15 +14,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The work of a tiered partition's leader in one term. Shard thread only. */
-final class TierTerm {
+final class TierLeaderTerm {
     private final StreamController partition;
     private final ReplicaTier tier;
     private final NodeTier node;
     private final long number;
-    private final TierRows rows;
-    private final TierUploads uploads;
-    private final TierDeletions deletions;
-    private final TierHole hole;
+    private final TierRowCommitter rows;
+    private final PackUploadScheduler uploads;
+    private final TierRetention deletions;
+    private final TierHoleRepair hole;
     private final TierSweeper.Sweep sweep;
     private boolean stopped;
     private long agingEnd;
@@ -30,15 +30,16 @@ final class TierTerm {
     private int closedSweeps;
     private long closedSweepMs;
 
-    TierTerm(StreamController partition, ReplicaTier tier, NodeTier node, ControlGroup group) {
+    TierLeaderTerm(
+            StreamController partition, ReplicaTier tier, NodeTier node, ControlGroup group) {
         this.partition = partition;
         this.tier = tier;
         this.node = node;
         this.number = partition.log().term();
-        this.rows = new TierRows(partition, this, group.tier());
-        this.uploads = new TierUploads(partition, tier, this);
-        this.deletions = new TierDeletions(partition, tier, this);
-        this.hole = new TierHole(partition, tier, this);
+        this.rows = new TierRowCommitter(partition, this, group.tier());
+        this.uploads = new PackUploadScheduler(partition, tier, this);
+        this.deletions = new TierRetention(partition, tier, this);
+        this.hole = new TierHoleRepair(partition, tier, this);
         this.sweep = node.sweeper().open(tier.folder());
     }
 
@@ -97,7 +98,7 @@ final class TierTerm {
         if (orphan != null
                 && orphan.end() > row.first()
                 && orphan.end() <= tier.first()
-                && TierHole.followsWithoutLoss(number, orphan)) {
+                && TierHoleRepair.followsWithoutLoss(number, orphan)) {
             rows.want(RowRules.emptied(row, tier.first()));
         }
     }
@@ -229,19 +230,19 @@ final class TierTerm {
         return node;
     }
 
-    TierRows rows() {
+    TierRowCommitter rows() {
         return rows;
     }
 
-    TierUploads uploads() {
+    PackUploadScheduler uploads() {
         return uploads;
     }
 
-    TierDeletions deletions() {
+    TierRetention deletions() {
         return deletions;
     }
 
-    TierHole hole() {
+    TierHoleRepair hole() {
         return hole;
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * check of retention. The leader acts on the result. A stand-in wakes the partition if a leader
  * would act. Shard thread only.
  */
-final class TierChecks {
+final class LocalLogMonitor {
     private final StreamController partition;
     private final ReplicaTier tier;
     private final Executor diskReads;
@@ -36,7 +36,7 @@ final class TierChecks {
     /** A survey, with the state for which it was made. */
     private record Result(LogSurvey survey, Retention retention, TierRow row, long localBytes) {}
 
-    TierChecks(StreamController partition, ReplicaTier tier, Executor diskReads) {
+    LocalLogMonitor(StreamController partition, ReplicaTier tier, Executor diskReads) {
         this.partition = partition;
         this.tier = tier;
         this.diskReads = diskReads;
@@ -67,7 +67,7 @@ final class TierChecks {
     }
 
     private boolean isInCharge() {
-        return !partition.isClosed() && partition.rest().hasFigures();
+        return !partition.isClosed() && partition.dormancy().hasFigures();
     }
 
     void now() {
@@ -78,7 +78,7 @@ final class TierChecks {
             soon();
             return;
         }
-        TierTerm term = tier.term();
+        TierLeaderTerm term = tier.term();
         if (term != null) {
             term.prepare();
         }
@@ -146,7 +146,7 @@ final class TierChecks {
             return;
         }
         last = result;
-        TierTerm term = tier.term();
+        TierLeaderTerm term = tier.term();
         if (term != null) {
             long lowMark = partition.log().lowMark();
             term.act(result.survey);
@@ -155,7 +155,7 @@ final class TierChecks {
             }
             watchAge(result.retention.local());
         } else if (!partition.isServing() && needsLeader(result.survey)) {
-            partition.rest().wake();
+            partition.dormancy().wake();
         }
     }
 
@@ -231,7 +231,7 @@ final class TierChecks {
             soon();
             return false;
         }
-        TierTerm term = tier.term();
+        TierLeaderTerm term = tier.term();
         return (local.size() == null || localBytes <= local.size().bytes())
                 && !hasRecordsBelow(
                         last.survey.settledMark(

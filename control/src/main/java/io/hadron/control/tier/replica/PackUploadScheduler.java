@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Starts a leader's uploads when they are due, one at a time, and repeats failed ones. Shard thread
  * only.
  */
-final class TierUploads {
-    private static final Logger LOG = LoggerFactory.getLogger(TierUploads.class);
+final class PackUploadScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(PackUploadScheduler.class);
     private static final long NEVER = Long.MAX_VALUE;
 
     /** A disk that stays low makes a small pack at most once in this many intervals of commits. */
@@ -24,7 +24,7 @@ final class TierUploads {
 
     private final StreamController partition;
     private final ReplicaTier tier;
-    private final TierTerm term;
+    private final TierLeaderTerm term;
     private final long inheritedEnd;
     private long pendingSinceMs = NEVER;
     private long dueSinceMs = NEVER;
@@ -33,7 +33,7 @@ final class TierUploads {
     private int failures;
     private @Nullable TierProblem failure;
 
-    TierUploads(StreamController partition, ReplicaTier tier, TierTerm term) {
+    PackUploadScheduler(StreamController partition, ReplicaTier tier, TierLeaderTerm term) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;
@@ -58,8 +58,8 @@ final class TierUploads {
             return;
         }
         running = true;
-        if (partition.rest().isDormant()) {
-            partition.rest().wake();
+        if (partition.dormancy().isDormant()) {
+            partition.dormancy().wake();
         }
         term.node()
                 .turns()

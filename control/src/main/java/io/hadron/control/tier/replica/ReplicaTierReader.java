@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Answers the questions about a partition's offsets that are not on its disk. Only the committed
  * row can make an offset count as deleted; a failure never does. Shard thread only.
  */
-final class TierReads {
+final class ReplicaTierReader {
     /** A question to the node's reader of packs. */
     @FunctionalInterface
     interface Question<T> {
@@ -39,18 +39,18 @@ final class TierReads {
 
     private final StreamController partition;
     private final ReplicaTier tier;
-    private final TierOrigins origins;
+    private final TierOriginLoader origins;
     private @Nullable TierProblem problem;
     private long problemAt;
     private boolean probing;
 
-    TierReads(StreamController partition, ReplicaTier tier) {
+    ReplicaTierReader(StreamController partition, ReplicaTier tier) {
         this.partition = partition;
         this.tier = tier;
-        this.origins = new TierOrigins(partition, tier);
+        this.origins = new TierOriginLoader(partition, tier);
     }
 
-    TierOrigins origins() {
+    TierOriginLoader origins() {
         return origins;
     }
 
@@ -119,7 +119,7 @@ final class TierReads {
     }
 
     private ReadResult withoutPack(long from) {
-        TierTerm term = tier.term();
+        TierLeaderTerm term = tier.term();
         TierProblem hole = term == null ? null : term.hole().problem();
         if (hole == null) {
             return new ReadResult.TierWait(
@@ -147,7 +147,7 @@ final class TierReads {
      * pack, so damage counts only after the cluster controller has confirmed this leader's row.
      */
     void judge(long from, TierAnswer<?> answer, Consumer<ReadResult> then) {
-        TierTerm term = tier.term();
+        TierLeaderTerm term = tier.term();
         TierProblem found = problemOf(answer);
         if (from < tier.first()) {
             then.accept(new ReadResult.Deleted(tier.first()));

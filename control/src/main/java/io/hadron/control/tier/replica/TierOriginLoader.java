@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * Restores origins from the newest catalog. A replica lacks some if it has lost records, or has
  * trimmed its log before it knew of the tier. Shard thread only.
  */
-final class TierOrigins {
+final class TierOriginLoader {
     private static final TierAnswer<Boolean> LOADING =
             new TierAnswer.Waiting<>("the ids of its records are being downloaded", false);
 
@@ -29,7 +29,7 @@ final class TierOrigins {
     private long retryFromMs;
     private TierAnswer<Boolean> last = LOADING;
 
-    TierOrigins(StreamController partition, ReplicaTier tier) {
+    TierOriginLoader(StreamController partition, ReplicaTier tier) {
         this.partition = partition;
         this.tier = tier;
     }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * may have another directory behind {@code tier.url}, and then each replica must keep its copy.
  * Shard thread only.
  */
-final class TierSighting {
+final class PackPresenceCheck {
     private final StreamController partition;
     private final ReplicaTier tier;
     private long seenEnd;
     private boolean looking;
 
-    TierSighting(StreamController partition, ReplicaTier tier) {
+    PackPresenceCheck(StreamController partition, ReplicaTier tier) {
         this.partition = partition;
         this.tier = tier;
     }
@@ -87,7 +87,7 @@ final class TierSighting {
             report(null);
             partition.trims().resume();
         } else if (!partition.isClosed()) {
-            TierProblem problem = TierReads.problemOf(answer);
+            TierProblem problem = ReplicaTierReader.problemOf(answer);
             report(
                     problem == null
                             ? null

@@ -22,7 +22,7 @@ import java.util.function.LongUnaryOperator;
  * leader has last reported, so neither a new leader nor a lost node changes the sum. Until the
  * first report this node's copy counts.
  */
-public final class DiskSurvey {
+public final class DiskUsageSurvey {
     private final NodeId self;
     private final LongUnaryOperator storedBytes;
     private final DiskQuotas quotas;
@@ -32,7 +32,7 @@ public final class DiskSurvey {
     /**
      * @param storedBytes the size of a control group's log on this node; 0 if it has none
      */
-    public DiskSurvey(NodeId self, LongUnaryOperator storedBytes, DiskQuotas quotas) {
+    public DiskUsageSurvey(NodeId self, LongUnaryOperator storedBytes, DiskQuotas quotas) {
         this.self = self;
         this.storedBytes = storedBytes;
         this.quotas = quotas;

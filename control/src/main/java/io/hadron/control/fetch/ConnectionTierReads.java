@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * too late. A read counts towards its team's share of the memory from its start. Each partition's
  * entry belongs to its shard.
  */
-final class TierFetches {
+final class ConnectionTierReads {
     /** With a download for each of a thousand partitions, none would finish soon. */
     private static final int AT_ONCE = 16;
 
@@ -39,7 +39,7 @@ final class TierFetches {
     /** One reader asks again for memory, so that a fetch does not wait until its end. */
     private final AtomicReference<@Nullable PartitionReader> retrying = new AtomicReference<>();
 
-    TierFetches(Shares memory, Supplier<Team> team) {
+    ConnectionTierReads(Shares memory, Supplier<Team> team) {
         this.memory = memory;
         this.team = team;
     }
@@ -139,7 +139,7 @@ final class TierFetches {
         void arrived(ReadResult found) {
             running.decrementAndGet();
             if (!equals(downloads.get(partition))) {
-                FetchAhead.release(found);
+                FetchReadAhead.release(found);
                 memory.give(owner, reserved);
                 return;
             }
@@ -162,7 +162,7 @@ final class TierFetches {
                 return;
             }
             long bytes =
-                    FetchAhead.batchesOf(result).stream()
+                    FetchReadAhead.batchesOf(result).stream()
                             .mapToLong(batch -> batch.payload().size())
                             .sum();
             if (bytes <= reserved || memory.tryTake(owner, bytes - reserved)) {
@@ -177,7 +177,7 @@ final class TierFetches {
         void drop() {
             end();
             if (result != null) {
-                FetchAhead.release(result);
+                FetchReadAhead.release(result);
             }
         }
 

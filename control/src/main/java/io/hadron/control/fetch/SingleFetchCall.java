@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * One fetch request. Answered at once if there is data, otherwise when data is committed or the
  * wait time is over. Shard thread only.
  */
-public final class FetchCall implements PartitionReader {
+public final class SingleFetchCall implements PartitionReader {
     private static final int MAX_BYTES = 8 << 20;
     private static final int MAX_WAIT_MS = 60_000;
 
@@ -33,14 +33,15 @@ public final class FetchCall implements PartitionReader {
     private @Nullable ShardTimer timer;
     private Team team = Team.UNLIMITED;
 
-    public FetchCall(StreamController partition, FetchRequest request, Reply<FetchResponse> reply) {
+    public SingleFetchCall(
+            StreamController partition, FetchRequest request, Reply<FetchResponse> reply) {
         this.partition = partition;
         this.reply = reply;
         this.request = request;
     }
 
     /** Sets the team whose share of the tier's reads this call uses. */
-    public FetchCall by(Team caller) {
+    public SingleFetchCall by(Team caller) {
         team = caller;
         return this;
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * partitions in one {@link ShardFetch}. The shards share one budget of bytes, and the last one to
  * finish answers. Thread-safe.
  */
-public final class SharedFetch {
+public final class MultiPartitionFetch {
     private static final int MAX_BYTES = 16 << 20;
     private static final int MAX_WAIT_MS = 60_000;
 
@@ -42,7 +42,7 @@ public final class SharedFetch {
     public record Wanted(long group, long term, long offset, int maxBytes) {}
 
     final Limits limits;
-    final FetchAhead ahead;
+    final FetchReadAhead ahead;
     private final List<PartitionFetch> parts = new ArrayList<>();
     private final Map<Shard, ShardFetch> shards = new LinkedHashMap<>();
     private final AtomicLong budget;
@@ -54,7 +54,7 @@ public final class SharedFetch {
     /**
      * @param done runs once, after every partition has had its answer
      */
-    public SharedFetch(Limits limits, FetchAhead ahead, Runnable done) {
+    public MultiPartitionFetch(Limits limits, FetchReadAhead ahead, Runnable done) {
         this.ahead = ahead;
         this.limits = limits;
         this.done = done;
@@ -65,7 +65,7 @@ public final class SharedFetch {
     /**
      * Adds a partition, before the start. If the budget is short, earlier partitions come first.
      */
-    public void add(StreamController partition, Wanted wanted, Reply<Fetched> reply) {
+    public void add(StreamController partition, Wanted wanted, Reply<PartitionFetchResult> reply) {
         ShardFetch shard =
                 shards.computeIfAbsent(
                         partition.shard(), it -> new ShardFetch(this, it, parts.isEmpty()));

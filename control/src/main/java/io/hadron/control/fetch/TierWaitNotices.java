@@ -1,7 +1,7 @@
 package io.hadron.control.fetch;
 
 /** Decides when a client is told that its records wait for the tier. One object covers one wait. */
-public final class WaitNotices {
+public final class TierWaitNotices {
     /**
      * A little less than the longest read, or rounding could put the notice off by a whole read.
      */
@@ -15,7 +15,7 @@ public final class WaitNotices {
     /**
      * @param sinceMs the start of the first read that has failed
      */
-    public WaitNotices(long sinceMs) {
+    public TierWaitNotices(long sinceMs) {
         dueMs = sinceMs + FIRST_MS;
     }
 

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The row of a leader. Changes gather in the wanted row, so uploads do not wait for commits. A step
  * is repeated unchanged until it is accepted, and has no effect before that. Shard thread only.
  */
-final class TierRows {
+final class TierRowCommitter {
     private final StreamController partition;
-    private final TierTerm term;
+    private final TierLeaderTerm term;
     private @Nullable TierRow stored;
     private TierRow committed;
     private TierRow wanted;
@@ -29,7 +29,7 @@ final class TierRows {
     private final List<Confirmation> afterSent = new ArrayList<>(0);
     private final List<Confirmation> afterNext = new ArrayList<>(0);
 
-    TierRows(StreamController partition, TierTerm term, @Nullable TierRow stored) {
+    TierRowCommitter(StreamController partition, TierLeaderTerm term, @Nullable TierRow stored) {
         this.partition = partition;
         this.term = term;
         this.stored = stored;

@@ -1,6 +1,6 @@
 package io.hadron.control.fetch;
 
-import io.hadron.control.fetch.OffsetQuestion.Found;
+import io.hadron.control.fetch.KafkaOffsetQuery.Found;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * search holds up no other work. A slow tier fails it with an error that clients retry, since the
  * later requests of their connection wait. Shard thread only.
  */
-final class RecordSearch {
+final class RecordTimeSearch {
     private static final int READ_BYTES = 256 << 10;
 
     /** Clients have given up by then. */
@@ -40,7 +40,7 @@ final class RecordSearch {
     private long leastMs;
     private Found best = Found.NOTHING;
 
-    RecordSearch(KafkaOffsets offsets, boolean committedOnly, Team team, Reply<Found> reply) {
+    RecordTimeSearch(KafkaOffsets offsets, boolean committedOnly, Team team, Reply<Found> reply) {
         this.offsets = offsets;
         this.partition = offsets.partition();
         this.reply = reply;

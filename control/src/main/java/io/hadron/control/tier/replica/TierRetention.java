@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Raises the first offset of a tiered partition, by retention and on request. Shard thread only.
  */
-final class TierDeletions {
+final class TierRetention {
     private static final long PATIENCE_MS = 8_000;
 
     private final StreamController partition;
     private final ReplicaTier tier;
-    private final TierTerm term;
+    private final TierLeaderTerm term;
     private boolean searching;
     private @Nullable PackCut kept;
     private @Nullable TierProblem problem;
 
-    TierDeletions(StreamController partition, ReplicaTier tier, TierTerm term) {
+    TierRetention(StreamController partition, ReplicaTier tier, TierLeaderTerm term) {
         this.partition = partition;
         this.tier = tier;
         this.term = term;
@@ -66,7 +66,10 @@ final class TierDeletions {
     }
 
     private void searched(Retention asked, TierRow row, TierAnswer<PackCut> answer) {
-        problem = row.first() == term.rows().wanted().first() ? TierReads.problemOf(answer) : null;
+        problem =
+                row.first() == term.rows().wanted().first()
+                        ? ReplicaTierReader.problemOf(answer)
+                        : null;
         if (answer instanceof TierAnswer.Found<PackCut>(PackCut cut)
                 && asked.equals(partition.spec().retention())) {
             searching = false;

@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 
 /** Finds out whether a leader has a successor that it has not heard of. */
 @FunctionalInterface
-public interface TermCheck {
+public interface SuccessorCheck {
     /**
      * Asks the cluster controller. Must not block.
      *
