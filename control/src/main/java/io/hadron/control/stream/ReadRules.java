@@ -3,10 +3,12 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.share.Team;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Start;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -39,6 +41,19 @@ public record ReadRules(ReadablePartition partition) {
                 : Failures.of(
                         ErrorCode.STORAGE_DAMAGED,
                         partition.place() + " at offset " + bad.offset() + ": " + bad.what());
+    }
+
+    /**
+     * Finds the offset of a start position. Calls back on the shard. Only the search for a time can
+     * fail.
+     */
+    public void resolve(Start start, Team team, Reply<Long> then) {
+        switch (start.getPosition()) {
+            case FIRST, UNRECOGNIZED -> then.answer(partition.firstOffset());
+            case LATEST -> then.answer(partition.log().committedEnd());
+            case OFFSET -> then.answer(start.getValue());
+            case TIME -> partition.offsetForTime(start.getValue(), team, then);
+        }
     }
 
     public long deadlineAfter(long patienceMs) {

@@ -152,11 +152,11 @@ final class GroupAnswers {
                                                         reply.answer(true);
                                                     },
                                                     reply::fail));
-                            ReadRequests.resolve(
-                                    consumers.partition(),
-                                    start,
-                                    new ReadRules(consumers.partition()).ownTeam(),
-                                    Reply.of(seek::to, reply::fail));
+                            new ReadRules(consumers.partition())
+                                    .resolve(
+                                            start,
+                                            new ReadRules(consumers.partition()).ownTeam(),
+                                            Reply.of(seek::to, reply::fail));
                         });
         return moved.toBuilder().addAllSeeks(reports).build();
     }

@@ -9,7 +9,6 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.share.Team;
 import io.hadron.control.stream.PartitionTier;
 import io.hadron.control.stream.ReadRules;
-import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
@@ -21,7 +20,6 @@ import io.hadron.proto.wire.OffsetResponse;
 import io.hadron.proto.wire.ReadOpenRequest;
 import io.hadron.proto.wire.ReadOpened;
 import io.hadron.proto.wire.ReadPush;
-import io.hadron.proto.wire.Start;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,13 +44,13 @@ public record ReadRequests(PartitionLookup lookup) {
                         reply.fail(partition.notServing());
                         return;
                     }
-                    resolve(
-                            partition,
-                            header.getStart(),
-                            team,
-                            Reply.of(
-                                    offset -> count(partition, offset, header, reply),
-                                    reply::fail));
+                    new ReadRules(partition)
+                            .resolve(
+                                    header.getStart(),
+                                    team,
+                                    Reply.of(
+                                            offset -> count(partition, offset, header, reply),
+                                            reply::fail));
                 });
     }
 
@@ -103,20 +101,6 @@ public record ReadRequests(PartitionLookup lookup) {
                 .setCommittedEnd(end);
     }
 
-    /**
-     * Finds the offset of a start position. Calls back on the shard. Only the search for a time can
-     * fail.
-     */
-    public static void resolve(
-            ReadablePartition partition, Start start, Team team, Reply<Long> then) {
-        switch (start.getPosition()) {
-            case FIRST, UNRECOGNIZED -> then.answer(partition.firstOffset());
-            case LATEST -> then.answer(partition.log().committedEnd());
-            case OFFSET -> then.answer(start.getValue());
-            case TIME -> partition.offsetForTime(start.getValue(), team, then);
-        }
-    }
-
     void readOpen(ReadOpenRequest header, ClientChannel<ReadOpened, ReadPush> feed)
             throws RequestFailure {
         StreamController partition = lookup.partition(header.getGroup());
@@ -138,7 +122,8 @@ public record ReadRequests(PartitionLookup lookup) {
                                                     .after(origin)
                                                     .skipsUndecided(header.getSkipUndecided()));
                     Team team = new ReadRules(partition).teamOf(feed.caller());
-                    resolve(partition, header.getStart(), team, Reply.of(open, reader::refuse));
+                    new ReadRules(partition)
+                            .resolve(header.getStart(), team, Reply.of(open, reader::refuse));
                 });
     }
 

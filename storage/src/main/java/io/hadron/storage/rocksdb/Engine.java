@@ -17,6 +17,8 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBufferManager;
@@ -288,7 +290,7 @@ final class Engine implements AutoCloseable {
             // With atomic flushes, the call may return when only an earlier flush has ended.
             do {
                 db.flush(wait, families);
-            } while (position != null && JournalPosition.read(this).commit() < position.commit());
+            } while (position != null && storedPosition().commit() < position.commit());
         }
     }
 
@@ -381,5 +383,17 @@ final class Engine implements AutoCloseable {
         if (pace != null) {
             pace.lift();
         }
+    }
+
+    /** Returns the journal's position in the tables, without the memtables. */
+    JournalPosition storedPosition() throws RocksDBException {
+        byte[] value;
+        try (ReadOptions tables = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER)) {
+            value = db().get(meta(), tables, PayloadRow.positionKey());
+        }
+        if (value == null) {
+            throw new RocksDBException("it is older than the journal");
+        }
+        return JournalPosition.of(value);
     }
 }

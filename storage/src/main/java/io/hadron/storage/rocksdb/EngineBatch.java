@@ -42,7 +42,7 @@ final class EngineBatch implements Changes.Visitor, AutoCloseable {
     }
 
     void put(JournalPosition position) throws RocksDBException {
-        batch.put(families.get(Changes.META), JournalPosition.key(), position.value());
+        batch.put(families.get(Changes.META), PayloadRow.positionKey(), position.value());
     }
 
     long bytes() {

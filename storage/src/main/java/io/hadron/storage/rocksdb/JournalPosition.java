@@ -2,9 +2,6 @@ package io.hadron.storage.rocksdb;
 
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.ReadTier;
-import org.rocksdb.RocksDBException;
 
 /**
  * A place between two frames of the journal. The database stores the position up to which it has
@@ -20,20 +17,7 @@ record JournalPosition(long salt, long commit, long file, long offset) {
         return new JournalPosition(new SecureRandom().nextLong(), commit, file, 0);
     }
 
-    /** Sorts after all {@link PayloadRow}s and has their size, so older builds skip it. */
-    static byte[] key() {
-        return PayloadRow.key(-1, -1);
-    }
-
-    /** The position in the tables, without the memtables. */
-    static JournalPosition read(Engine engine) throws RocksDBException {
-        byte[] value;
-        try (ReadOptions tables = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER)) {
-            value = engine.db().get(engine.meta(), tables, key());
-        }
-        if (value == null) {
-            throw new RocksDBException("it is older than the journal");
-        }
+    static JournalPosition of(byte[] value) {
         ByteBuffer row = ByteBuffer.wrap(value);
         return new JournalPosition(row.getLong(), row.getLong(), row.getLong(), row.getLong());
     }

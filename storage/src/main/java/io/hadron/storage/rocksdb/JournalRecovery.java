@@ -43,7 +43,7 @@ record JournalRecovery(
                     engine -> {
                         ManifestTear.requireTables(
                                 engine.db().getLiveFiles(false).files, files.database());
-                        JournalPosition from = JournalPosition.read(engine);
+                        JournalPosition from = engine.storedPosition();
                         ChangedLogs changed = new ChangedLogs();
                         JournalTail tail =
                                 JournalTail.find(

@@ -88,4 +88,12 @@ record PayloadRow(long file, long group, long first, long last, long bytes, long
                 ? 0
                 : (long) ((double) bytes * (last + 1 - lowMark) / (last + 1 - first));
     }
+
+    /**
+     * The key of the journal's position. It sorts after all rows and has their size, so older
+     * builds skip it.
+     */
+    static byte[] positionKey() {
+        return key(-1, -1);
+    }
 }

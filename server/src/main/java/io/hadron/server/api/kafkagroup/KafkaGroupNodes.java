@@ -20,7 +20,6 @@ import io.hadron.proto.wire.Position;
 import io.hadron.proto.wire.Start;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.PartitionLookup;
-import io.hadron.server.api.ReadRequests;
 import io.hadron.server.api.RequestFailure;
 import io.hadron.server.api.ShardCalls;
 import java.io.IOException;
@@ -166,21 +165,26 @@ public final class KafkaGroupNodes {
 
     private void measure(
             StreamController partition, Start start, long patienceMs, Reply<KafkaLag> reply) {
-        ReadRequests.resolve(
-                partition,
-                start,
-                new ReadRules(partition).ownTeam(),
-                Reply.of(
-                        offset -> {
-                            // Kafka's tools would show a negative lag for a position after a term's
-                            // start.
-                            long highest =
-                                    start.getPosition() == Position.OFFSET
-                                            ? offset
-                                            : new KafkaOffsets(partition).highWatermark();
-                            lags.measure(partition, Math.min(offset, highest), patienceMs, reply);
-                        },
-                        reply::fail));
+        new ReadRules(partition)
+                .resolve(
+                        start,
+                        new ReadRules(partition).ownTeam(),
+                        Reply.of(
+                                offset -> {
+                                    // Kafka's tools would show a negative lag for a position after
+                                    // a term's
+                                    // start.
+                                    long highest =
+                                            start.getPosition() == Position.OFFSET
+                                                    ? offset
+                                                    : new KafkaOffsets(partition).highWatermark();
+                                    lags.measure(
+                                            partition,
+                                            Math.min(offset, highest),
+                                            patienceMs,
+                                            reply);
+                                },
+                                reply::fail));
     }
 
     private static KafkaLag endBefore(StreamController partition, long term) {
