@@ -1,14 +1,14 @@
 package io.hadron.bench.jmh;
 
-import io.hadron.core.consumer.ConsumerEffect;
-import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerMachine;
-import io.hadron.core.consumer.ConsumerStep;
-import io.hadron.core.consumer.DeliveryPlan;
-import io.hadron.core.consumer.DeliveryToken;
-import io.hadron.core.consumer.GroupSettings;
-import io.hadron.core.consumer.OffsetRanges;
-import io.hadron.core.consumer.SettleItem;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.hadron.control.consumer;
 
-import io.hadron.core.consumer.ConsumerOutcome;
-import io.hadron.core.consumer.SettleResult;
+import io.hadron.core.consumer.model.ConsumerOutcome;
+import io.hadron.core.consumer.model.SettleResult;
 import io.hadron.proto.wire.Failure;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadablePartition;
-import io.hadron.core.consumer.DeadLetterOrigin;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
 import io.hadron.core.model.Timestamps;
 import io.hadron.core.partition.TimestampWindow;
 import io.hadron.proto.batch.BatchBuilder;

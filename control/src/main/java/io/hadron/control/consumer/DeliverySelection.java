@@ -2,9 +2,9 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.core.consumer.ConsumerLimits;
-import io.hadron.core.consumer.DeliveryPlan;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.partition.IntentTable;
 import java.util.ArrayList;
 import java.util.List;

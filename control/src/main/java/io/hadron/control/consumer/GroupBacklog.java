@@ -4,7 +4,7 @@ import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.VisibleRecords;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.GroupReport;
-import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;

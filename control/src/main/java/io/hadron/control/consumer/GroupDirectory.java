@@ -2,8 +2,8 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ReadablePartition;
-import io.hadron.core.consumer.ConsumerEffect;
-import io.hadron.core.consumer.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.Failure;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.GroupReport;
-import io.hadron.core.consumer.HeadLimit;
+import io.hadron.core.consumer.model.HeadLimit;
 import io.hadron.core.model.ObjectId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

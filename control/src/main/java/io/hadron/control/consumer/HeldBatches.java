@@ -3,7 +3,7 @@ package io.hadron.control.consumer;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.core.consumer.DeliveryPlan;
-import io.hadron.core.consumer.ScreenedBatches;
-import io.hadron.core.consumer.ScreenedRecord;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.ScreenedBatches;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.batch.BatchReader;

@@ -1,7 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.stream.PartitionPlace;
-import io.hadron.core.consumer.ConsumerEffect.PublishDeadLetter;
+import io.hadron.core.consumer.model.ConsumerEffect.PublishDeadLetter;
 import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import java.util.ArrayDeque;

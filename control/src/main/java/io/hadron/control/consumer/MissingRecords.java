@@ -4,7 +4,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadablePartition;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.proto.batch.BatchReader;
 import java.util.List;
 

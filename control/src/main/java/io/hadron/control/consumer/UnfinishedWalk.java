@@ -1,7 +1,7 @@
 package io.hadron.control.consumer;
 
-import io.hadron.core.consumer.GroupProgress;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.GroupProgress;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.pipeline.view.PipelineView;
 
 /**

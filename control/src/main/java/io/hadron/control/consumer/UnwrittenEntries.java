@@ -5,7 +5,7 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.stream.StreamClock;
-import io.hadron.core.consumer.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

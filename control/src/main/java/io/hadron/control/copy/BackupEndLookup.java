@@ -6,7 +6,7 @@ import io.hadron.control.stream.Compaction;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.compaction.Marks;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 
 /** Tells a backup where a partition ends. Shard thread only. */
 public final class BackupEndLookup {

@@ -1,6 +1,6 @@
 package io.hadron.control.session;
 
-import io.hadron.core.consumer.DeliveryToken;
+import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.model.ObjectId;
 
 /**

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
-import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.consumer.GroupSettings;
-import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.TrafficObserver;
-import io.hadron.core.consumer.GroupSettings;
-import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;

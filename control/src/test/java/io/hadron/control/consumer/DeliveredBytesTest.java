@@ -2,7 +2,7 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.consumer.GroupSettings;
+import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamClock;
-import io.hadron.core.consumer.ConsumerLimits;
+import io.hadron.core.consumer.model.ConsumerLimits;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.replication.ReplicationInput;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.log.StoredState;
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.consumer.GroupSettings;
+import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.partition.AckLevel;

@@ -3,7 +3,7 @@ package io.hadron.control.consumer;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.hadron.control.session.TrafficObserver;
-import io.hadron.core.consumer.GroupSettings;
+import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;

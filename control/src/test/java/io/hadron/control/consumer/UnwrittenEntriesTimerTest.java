@@ -7,7 +7,7 @@ import io.hadron.control.log.LogReader;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.SteppedShard;
-import io.hadron.core.consumer.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerEntry;
 import io.hadron.core.model.NamespaceName;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.hadron.core.backup;
 
 import io.hadron.core.compaction.Marks;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 
 /**
  * The log of one partition at one moment, as its leader sees it.

@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import java.util.ArrayList;

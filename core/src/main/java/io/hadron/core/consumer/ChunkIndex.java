@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.OffsetRanges;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,8 @@
 package io.hadron.core.consumer;
 
-import io.hadron.core.consumer.ConsumerEntry.ReturnCause;
-import io.hadron.core.consumer.ConsumerEntry.SettledKind;
+import io.hadron.core.consumer.model.ConsumerEntry.ReturnCause;
+import io.hadron.core.consumer.model.ConsumerEntry.SettledKind;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Ending;
 

@@ -1,5 +1,19 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.ConsumerOutcome;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.HeadLimit;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedBatches;
+import io.hadron.core.consumer.model.SettleItem;
+import io.hadron.core.consumer.model.SkipCause;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
 import java.util.LinkedHashMap;

@@ -1,5 +1,15 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.GroupProgress;
+import io.hadron.core.consumer.model.GroupStatus;
+import io.hadron.core.consumer.model.HeadLimit;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedBatches;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.ObjectId;

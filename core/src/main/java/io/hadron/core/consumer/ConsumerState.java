@@ -1,8 +1,9 @@
 package io.hadron.core.consumer;
 
-import io.hadron.core.consumer.ConsumerEntry.Delivered;
-import io.hadron.core.consumer.ConsumerEntry.Returned;
-import io.hadron.core.consumer.ConsumerEntry.Settled;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerEntry.Delivered;
+import io.hadron.core.consumer.model.ConsumerEntry.Returned;
+import io.hadron.core.consumer.model.ConsumerEntry.Settled;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
 import java.util.Collection;

@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeadLetterId;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayDeque;

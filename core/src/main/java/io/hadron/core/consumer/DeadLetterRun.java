@@ -1,5 +1,8 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.TargetPartition;
 

@@ -1,5 +1,13 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,11 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.ConsumerOutcome;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import java.util.ArrayList;
 import java.util.List;
 

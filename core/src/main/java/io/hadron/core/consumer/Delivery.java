@@ -1,5 +1,8 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.Invariant;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.HeadLimit;
+import io.hadron.core.consumer.model.OffsetRanges;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the next messages to deliver from one group. */

@@ -1,5 +1,8 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerLimits;
+
 /**
  * Decides for the driver which deliveries it may push before their entries are committed. The
  * number of their messages is limited, so that the next leader knows which offsets may have been

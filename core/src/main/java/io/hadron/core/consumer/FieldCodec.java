@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 

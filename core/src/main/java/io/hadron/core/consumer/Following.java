@@ -1,5 +1,10 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerOutcome;
+import io.hadron.core.consumer.model.GroupProgress;
+import io.hadron.core.consumer.model.OffsetRanges;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;

@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.DeadLetterId;
 import io.hadron.core.machine.Invariant;
 import java.util.Map;
 import java.util.TreeMap;

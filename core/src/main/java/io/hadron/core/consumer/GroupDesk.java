@@ -1,11 +1,17 @@
 package io.hadron.core.consumer;
 
-import io.hadron.core.consumer.ConsumerEntry.PauseChanged;
-import io.hadron.core.consumer.ConsumerOutcome.LimitExceeded;
-import io.hadron.core.consumer.ConsumerOutcome.MemberExists;
-import io.hadron.core.consumer.ConsumerOutcome.OffsetOutOfRange;
-import io.hadron.core.consumer.ConsumerOutcome.UnknownGroup;
-import io.hadron.core.consumer.ConsumerOutcome.UnknownMember;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerEntry.PauseChanged;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.ConsumerOutcome;
+import io.hadron.core.consumer.model.ConsumerOutcome.LimitExceeded;
+import io.hadron.core.consumer.model.ConsumerOutcome.MemberExists;
+import io.hadron.core.consumer.model.ConsumerOutcome.OffsetOutOfRange;
+import io.hadron.core.consumer.model.ConsumerOutcome.UnknownGroup;
+import io.hadron.core.consumer.model.ConsumerOutcome.UnknownMember;
+import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.model.ObjectId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

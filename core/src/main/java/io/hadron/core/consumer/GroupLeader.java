@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeliveryPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,11 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.BlockedLane;
+import io.hadron.core.consumer.model.GroupStatus;
+import io.hadron.core.consumer.model.MemberStatus;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,7 +1,14 @@
 package io.hadron.core.consumer;
 
-import io.hadron.core.consumer.ConsumerEntry.Delivered;
 import io.hadron.core.consumer.GroupTally.Count;
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerEntry.Delivered;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
 

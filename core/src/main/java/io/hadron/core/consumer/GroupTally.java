@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.GroupCounters;
 import java.util.Arrays;
 
 /**
@@ -21,7 +22,7 @@ final class GroupTally {
         NO_RECORD(8),
         DEAD_LETTERED(9),
         DEAD_LETTER_DROPPED(10),
-        /** An offset: see {@link ConsumerEntry.TombstonesPassed}. 0 until the first such entry. */
+        /** An offset: see {@code ConsumerEntry.TombstonesPassed}. 0 until the first such entry. */
         TOMBSTONES_TO(11),
         /** Since the last seek. */
         MISSED_TOMBSTONES(12);

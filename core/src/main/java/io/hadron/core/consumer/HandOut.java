@@ -1,6 +1,13 @@
 package io.hadron.core.consumer;
 
-import io.hadron.core.consumer.ConsumerEntry.Delivered;
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerEntry.Delivered;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SkipCause;
 import io.hadron.core.machine.Invariant;
 import java.util.ArrayList;
 import java.util.List;

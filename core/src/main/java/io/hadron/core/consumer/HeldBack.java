@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 

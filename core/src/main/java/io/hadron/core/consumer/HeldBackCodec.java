@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;

@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.BlockedLane;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.Invariant;
 import java.util.ArrayList;
 import java.util.Collection;

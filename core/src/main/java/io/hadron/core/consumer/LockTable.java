@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.Invariant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,13 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerOutcome;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleResult;
 import io.hadron.core.model.Ending;
 import io.hadron.core.model.ObjectId;
 import java.util.ArrayList;

@@ -1,6 +1,9 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.consumer.GroupTally.Count;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.OnFailure;
 import java.util.ArrayList;

@@ -1,5 +1,10 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.OffsetRanges;
+
 /**
  * Decides on records of open transactions: a group passes them, and delivers them after the commit.
  */

@@ -1,5 +1,9 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.OffsetRanges;
+
 /**
  * Keeps the order of a key when deliveries are pushed early. A message is promoted when the one
  * before it leaves their lane. Until that is committed, a fail-over may bring the earlier message

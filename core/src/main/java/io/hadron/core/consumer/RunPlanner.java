@@ -1,6 +1,8 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.consumer.KeyLanes.Place;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.model.OnFailure;
 import java.util.PriorityQueue;
 import java.util.Queue;

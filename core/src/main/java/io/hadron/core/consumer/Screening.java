@@ -1,5 +1,12 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedBatches;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,9 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,15 @@
 package io.hadron.core.consumer;
 
-import io.hadron.core.consumer.ConsumerEntry.Settled;
-import io.hadron.core.consumer.ConsumerEntry.SettledItem;
-import io.hadron.core.consumer.ConsumerEntry.SettledKind;
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry.Settled;
+import io.hadron.core.consumer.model.ConsumerEntry.SettledItem;
+import io.hadron.core.consumer.model.ConsumerEntry.SettledKind;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
+import io.hadron.core.consumer.model.SettleResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,9 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;

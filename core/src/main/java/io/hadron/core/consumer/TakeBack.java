@@ -1,8 +1,10 @@
 package io.hadron.core.consumer;
 
-import io.hadron.core.consumer.ConsumerEntry.ReturnCause;
-import io.hadron.core.consumer.ConsumerEntry.Returned;
-import io.hadron.core.consumer.ConsumerEntry.ReturnedItem;
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEntry.ReturnCause;
+import io.hadron.core.consumer.model.ConsumerEntry.Returned;
+import io.hadron.core.consumer.model.ConsumerEntry.ReturnedItem;
+import io.hadron.core.consumer.model.OffsetRanges;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,9 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.compaction.RemovedTombstones;
 import io.hadron.core.consumer.GroupTally.Count;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.OffsetRanges;
 
 /** Counts the tombstones that key compaction has removed before a group had finished them. */
 final class Tombstones {

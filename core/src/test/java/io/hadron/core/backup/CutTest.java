@@ -3,7 +3,7 @@ package io.hadron.core.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.compaction.Marks;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,6 +4,15 @@ import static io.hadron.core.consumer.ConsumerRig.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;

@@ -2,6 +2,13 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.consumer.ModelGroup.GiveUp;
 import io.hadron.core.consumer.ModelGroup.ModelPlace;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.ObjectId;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,18 @@ package io.hadron.core.consumer;
 import static io.hadron.core.consumer.ConsumerRig.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.GroupStatus;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;
 import org.junit.jupiter.api.Test;

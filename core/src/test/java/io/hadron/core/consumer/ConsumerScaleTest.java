@@ -3,6 +3,15 @@ package io.hadron.core.consumer;
 import static io.hadron.core.consumer.ConsumerRig.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.Backoff;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;

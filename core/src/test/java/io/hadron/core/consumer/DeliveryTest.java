@@ -3,6 +3,8 @@ package io.hadron.core.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.InvariantViolation;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,6 +2,10 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.GroupProgress;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.model.OnFailure;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

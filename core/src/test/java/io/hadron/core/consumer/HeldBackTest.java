@@ -2,6 +2,20 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.BlockedLane;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
+import io.hadron.core.consumer.model.ConsumerOutcome;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedRecord;
+import io.hadron.core.consumer.model.SettleItem;
+import io.hadron.core.consumer.model.SkipCause;
 import io.hadron.core.model.OnFailure;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -1,5 +1,11 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
+import io.hadron.core.consumer.model.SettleResult;
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,11 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.MemberStatus;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.OnFailure;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,10 @@ package io.hadron.core.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.consumer.ModelGroup.ModelPlace;
+import io.hadron.core.consumer.model.GroupProgress;
+import io.hadron.core.consumer.model.GroupStatus;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
 import java.util.TreeMap;
 import java.util.TreeSet;
 

@@ -1,5 +1,9 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.DeadLetterOrigin;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;

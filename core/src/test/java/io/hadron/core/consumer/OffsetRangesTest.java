@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.OffsetRanges;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

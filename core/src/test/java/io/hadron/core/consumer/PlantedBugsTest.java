@@ -2,10 +2,15 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.consumer.ConsumerEntry.Delivered;
-import io.hadron.core.consumer.ConsumerEntry.Settled;
-import io.hadron.core.consumer.ConsumerEntry.SettledItem;
-import io.hadron.core.consumer.ConsumerEntry.SettledKind;
+import io.hadron.core.consumer.model.AttemptRange;
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerEntry.Delivered;
+import io.hadron.core.consumer.model.ConsumerEntry.Settled;
+import io.hadron.core.consumer.model.ConsumerEntry.SettledItem;
+import io.hadron.core.consumer.model.ConsumerEntry.SettledKind;
+import io.hadron.core.consumer.model.DeadLetterId;
+import io.hadron.core.consumer.model.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

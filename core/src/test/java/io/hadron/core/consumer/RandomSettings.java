@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;

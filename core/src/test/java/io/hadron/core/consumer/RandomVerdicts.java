@@ -1,5 +1,8 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import java.util.Random;
 import java.util.TreeMap;
 

@@ -2,6 +2,16 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.DeliveryPlan;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.ScreenedBatches;
+import io.hadron.core.consumer.model.ScreenedRecord;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.OnFailure;

@@ -2,6 +2,10 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.ScreenedRecord;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import java.nio.ByteBuffer;

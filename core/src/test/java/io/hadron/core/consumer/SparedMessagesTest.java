@@ -2,6 +2,11 @@ package io.hadron.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.GroupSettings;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.Ending;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

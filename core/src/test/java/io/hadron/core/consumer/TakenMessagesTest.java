@@ -3,6 +3,14 @@ package io.hadron.core.consumer;
 import static io.hadron.core.consumer.ConsumerRig.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
+import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerStep;
+import io.hadron.core.consumer.model.DeliveryToken;
+import io.hadron.core.consumer.model.OffsetFate;
+import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.consumer.model.SettleItem;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.consumer.model.ConsumerEffect;
+import io.hadron.core.consumer.model.ConsumerEntry;
 import java.util.List;
 
 /** A planted bug: what the log or the outside sees is not what the machine decided. */

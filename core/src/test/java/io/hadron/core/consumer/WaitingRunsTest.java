@@ -3,6 +3,7 @@ package io.hadron.core.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.machine.InvariantViolation;
 import java.util.ArrayList;
 import java.util.List;

@@ -34,7 +34,7 @@ import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.TokenHash;
 import io.hadron.proto.AccessTokens;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.ServingWatch;
+import io.hadron.server.api.calls.ServingWatch;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ConfigLoader;

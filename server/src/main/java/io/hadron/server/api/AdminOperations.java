@@ -40,6 +40,7 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.schema.SchemaRequests;
 import io.hadron.server.audit.Orders;
 
 /** The operations of operators on objects, groups, transactions and pipelines. */

@@ -6,6 +6,7 @@ import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.auth.Authentication;
 import io.hadron.server.auth.Authentication.Accepted;

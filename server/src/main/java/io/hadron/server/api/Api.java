@@ -15,6 +15,8 @@ import io.hadron.raft.ClusterController;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.RolePolicy;
 import io.hadron.server.api.access.WouldRefuse;
+import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.schema.SystemStreamUse;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.Membership;

@@ -18,6 +18,7 @@ import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.quota.ConnectionQuota;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

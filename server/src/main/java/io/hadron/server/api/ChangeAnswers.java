@@ -11,6 +11,12 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ChangeResponse;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
+import io.hadron.server.api.calls.FreshMetadata;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.schema.CheckedChanges;
+import io.hadron.server.api.schema.Commands;
+import io.hadron.server.api.schema.ScheduleStart;
+import io.hadron.server.api.schema.SchemaRequests;
 import java.util.List;
 import java.util.Optional;
 

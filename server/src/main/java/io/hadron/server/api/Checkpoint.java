@@ -13,6 +13,7 @@ import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

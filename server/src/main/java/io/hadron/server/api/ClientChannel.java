@@ -6,6 +6,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 

@@ -6,6 +6,8 @@ import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
+import io.hadron.server.api.calls.FreshMetadata;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.leaders.LeaderListing;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

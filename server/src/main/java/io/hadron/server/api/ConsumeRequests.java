@@ -21,6 +21,9 @@ import io.hadron.proto.wire.SettleRequest;
 import io.hadron.proto.wire.SettleResponse;
 import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.Subscribed;
+import io.hadron.server.api.calls.FreshMetadata;
+import io.hadron.server.api.calls.PartitionLookup;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 

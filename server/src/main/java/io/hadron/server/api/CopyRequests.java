@@ -10,6 +10,9 @@ import io.hadron.proto.wire.CopyOpenRequest;
 import io.hadron.proto.wire.CopyOpened;
 import io.hadron.proto.wire.CopyPush;
 import io.hadron.proto.wire.Credit;
+import io.hadron.server.api.calls.FreshMetadata;
+import io.hadron.server.api.calls.PartitionLookup;
+import io.hadron.server.api.calls.RequestFailure;
 
 /** Opens the channels that copy partitions. */
 record CopyRequests(PartitionLookup lookup, FreshMetadata fresh) {

@@ -49,6 +49,8 @@ import io.hadron.server.api.Operation.Streaming;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.group.SettleParser;
 
 /** The operations of applications. */
 public final class DataOperations {

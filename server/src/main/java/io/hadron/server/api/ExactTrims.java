@@ -8,6 +8,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TrimRequest;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.function.Consumer;
 
 /** The door for a trim that no crash undoes, and whose offset may lie inside a batch. */

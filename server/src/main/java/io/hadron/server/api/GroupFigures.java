@@ -7,6 +7,7 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.GroupPartition;
+import io.hadron.server.api.calls.RequestFailure;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;

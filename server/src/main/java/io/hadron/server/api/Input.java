@@ -2,6 +2,7 @@ package io.hadron.server.api;
 
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
+import io.hadron.server.api.calls.RequestFailure;
 import java.nio.ByteBuffer;
 
 /** A request as a protocol hands it in: a message, and perhaps record batches. */

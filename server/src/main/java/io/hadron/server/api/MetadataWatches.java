@@ -7,6 +7,7 @@ import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.WatchRequest;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.leaders.LeaderNews;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -7,6 +7,9 @@ import io.hadron.core.model.MirrorSpec;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ImportRequest;
 import io.hadron.proto.wire.ImportResponse;
+import io.hadron.server.api.batch.BatchChecks;
+import io.hadron.server.api.calls.PartitionLookup;
+import io.hadron.server.api.calls.RequestFailure;
 
 /**
  * Checks copied batches on the calling thread, and passes them to the mirror's shard. Thread-safe.

@@ -5,6 +5,8 @@ import io.hadron.core.cluster.controller.ControllerMember;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.proto.ErrorCode;
 import io.hadron.raft.ClusterController;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.calls.ShardCalls;
 import java.util.List;
 import java.util.function.Function;
 

@@ -12,6 +12,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.NodeGroup;
 import io.hadron.proto.wire.NodeGroupsRequest;
 import io.hadron.proto.wire.NodeGroupsResponse;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;

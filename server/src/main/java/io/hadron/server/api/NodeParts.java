@@ -6,6 +6,11 @@ import io.hadron.proto.wire.GetResponse;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.calls.FreshMetadata;
+import io.hadron.server.api.calls.PartitionLookup;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.schema.Commands;
 import io.hadron.server.config.ServerConfig;
 import java.util.function.Supplier;
 

@@ -3,6 +3,7 @@ package io.hadron.server.api;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;

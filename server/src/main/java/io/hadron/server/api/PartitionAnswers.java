@@ -11,6 +11,8 @@ import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.partition.ids.IdIndex;
 import io.hadron.proto.wire.IdStatus;
 import io.hadron.proto.wire.PartitionStatus;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.calls.ShardCalls;
 import io.hadron.storage.LogBounds;
 import java.util.ArrayList;
 import java.util.List;

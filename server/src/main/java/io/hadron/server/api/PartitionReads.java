@@ -9,6 +9,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -14,6 +14,10 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.IdVerdict;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.ProduceResponse;
+import io.hadron.server.api.batch.BatchChecks;
+import io.hadron.server.api.batch.OldRecords;
+import io.hadron.server.api.calls.PartitionLookup;
+import io.hadron.server.api.calls.RequestFailure;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,6 +10,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.FetchRequest;
 import io.hadron.proto.wire.FetchResponse;
 import io.hadron.server.api.Operation.Unary;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.quota.ConnectionQuota;
 import io.hadron.server.quota.Gate;
 import io.hadron.server.quota.HeldMessages;

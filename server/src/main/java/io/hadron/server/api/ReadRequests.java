@@ -20,6 +20,8 @@ import io.hadron.proto.wire.OffsetResponse;
 import io.hadron.proto.wire.ReadOpenRequest;
 import io.hadron.proto.wire.ReadOpened;
 import io.hadron.proto.wire.ReadPush;
+import io.hadron.server.api.calls.PartitionLookup;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ReplicaLag;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.cluster.ClusterSight;
 import java.util.ArrayList;
 import java.util.List;

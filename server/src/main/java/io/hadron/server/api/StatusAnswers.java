@@ -19,6 +19,7 @@ import io.hadron.proto.wire.NodeStatus;
 import io.hadron.proto.wire.StatusRequest;
 import io.hadron.proto.wire.StatusResponse;
 import io.hadron.raft.ClusterController;
+import io.hadron.server.api.calls.RequestFailure;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Answers with the status of the cluster, as this node sees it. */
-final class StatusAnswers {
+public final class StatusAnswers {
     private static final int MAX_TROUBLES = 100;
 
     /** The node property with the id of its process. */
@@ -42,11 +43,11 @@ final class StatusAnswers {
 
     private final Api.Node node;
 
-    StatusAnswers(Api.Node node) {
+    public StatusAnswers(Api.Node node) {
         this.node = node;
     }
 
-    StatusResponse status(MetadataView view, StatusRequest request) throws RequestFailure {
+    public StatusResponse status(MetadataView view, StatusRequest request) throws RequestFailure {
         return request.getLags()
                 ? status(view).toBuilder()
                         .addAllLags(ReplicaLags.find(view, node.cluster()))
@@ -108,7 +109,7 @@ final class StatusAnswers {
     }
 
     /** The status of one node. */
-    NodeStatus one(MetadataView view, NodeId id) throws RequestFailure {
+    public NodeStatus one(MetadataView view, NodeId id) throws RequestFailure {
         if (view.node(id) == null) {
             throw new RequestFailure(ErrorCode.UNKNOWN_OBJECT, "there is no node " + id);
         }
@@ -119,7 +120,8 @@ final class StatusAnswers {
     }
 
     /** Lists control groups of a node. */
-    NodeGroupsResponse groups(MetadataView view, NodeGroupsRequest request) throws RequestFailure {
+    public NodeGroupsResponse groups(MetadataView view, NodeGroupsRequest request)
+            throws RequestFailure {
         return NodeGroupsPage.of(view, node.cluster().stopped(), request);
     }
 

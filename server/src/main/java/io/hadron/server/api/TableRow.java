@@ -9,6 +9,7 @@ import io.hadron.server.api.Operation.Streaming;
 import io.hadron.server.api.Operation.Trait;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BiFunction;

@@ -16,6 +16,10 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
+import io.hadron.server.api.calls.PartitionLookup;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.calls.ShardCalls;
+import io.hadron.server.api.schema.SystemStreamUse;
 import java.util.function.BiConsumer;
 
 /**

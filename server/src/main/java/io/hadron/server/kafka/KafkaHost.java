@@ -4,7 +4,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.ServingWatch;
+import io.hadron.server.api.calls.ServingWatch;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
 import java.util.UUID;

@@ -10,7 +10,7 @@ import io.hadron.server.admin.AdminPages;
 import io.hadron.server.admin.AdminServer;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.ServingWatch;
+import io.hadron.server.api.calls.ServingWatch;
 import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.api.tier.LedTiers;
 import io.hadron.server.audit.AuditFile;

@@ -5,7 +5,7 @@ import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerListener;
 import io.hadron.raft.LeaderDuty;
-import io.hadron.server.api.ServingWatch;
+import io.hadron.server.api.calls.ServingWatch;
 import io.hadron.server.cluster.ClusterMember;
 import java.util.List;
 

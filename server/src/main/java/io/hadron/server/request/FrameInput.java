@@ -6,7 +6,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.server.api.Input;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.session.Request;
 
 /** A request frame as the input of an operation. */

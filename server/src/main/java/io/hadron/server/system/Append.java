@@ -11,7 +11,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.wire.Failure;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

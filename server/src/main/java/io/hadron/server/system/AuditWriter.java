@@ -1,6 +1,6 @@
 package io.hadron.server.system;
 
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditLine;
 import io.hadron.server.audit.AuditQueue;

@@ -17,7 +17,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.ProducerStamp;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

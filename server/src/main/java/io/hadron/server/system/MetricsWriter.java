@@ -1,6 +1,6 @@
 package io.hadron.server.system;
 
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.audit.JsonText;
 import io.hadron.server.metrics.NodeFigures;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.ProducerStamp;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.List;
 import java.util.function.Consumer;
 

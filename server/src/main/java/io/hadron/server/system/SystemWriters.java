@@ -12,7 +12,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.proto.wire.peer.SystemFlush;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamUse;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.metrics.NodeFigures;

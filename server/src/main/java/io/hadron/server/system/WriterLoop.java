@@ -1,7 +1,7 @@
 package io.hadron.server.system;
 
 import io.hadron.core.model.QualifiedName;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;

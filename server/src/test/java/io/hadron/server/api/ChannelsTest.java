@@ -7,6 +7,7 @@ import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.session.RecordingFeed;
 import org.junit.jupiter.api.Test;
 

@@ -18,6 +18,8 @@ import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.PartitionInfo;
 import io.hadron.proto.wire.WatchRequest;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.calls.FreshMetadata;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.node.StartedNodes;
 import io.hadron.server.session.RecordingFeed;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.Target;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.tables.AllOperations;
 import io.hadron.server.session.RecordingFeed;
 import java.io.IOException;

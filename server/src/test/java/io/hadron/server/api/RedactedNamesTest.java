@@ -20,6 +20,7 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Redaction;
 import io.hadron.server.api.access.RolePolicy;
+import io.hadron.server.api.schema.SchemaWire;
 import io.hadron.server.session.RecordingFeed;
 import java.util.List;
 import java.util.Random;

@@ -23,6 +23,7 @@ import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlResult;
 import io.hadron.ddl.SourceFile;
 import io.hadron.raft.ClusterController;
+import io.hadron.server.api.calls.ServingWatch;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ConfigLoader;
@@ -63,7 +64,7 @@ public final class Shop {
             spec: {input: orders, stages: [{name: reserve, outputs: [{name: held, stream: stock}]}]}
             """;
 
-    static final MetadataState STATE = apply(newest(), DOCUMENTS);
+    public static final MetadataState STATE = apply(newest(), DOCUMENTS);
 
     private Shop() {}
 
@@ -82,7 +83,7 @@ public final class Shop {
         return MetadataMachine.apply(raised, 2, started).state();
     }
 
-    static MetadataState apply(MetadataState state, String documents) {
+    public static MetadataState apply(MetadataState state, String documents) {
         DdlResult parsed =
                 DdlParser.parse(
                         List.of(new SourceFile("shop.yaml", documents)), new NamespaceName("shop"));

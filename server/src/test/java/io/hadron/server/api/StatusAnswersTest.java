@@ -26,6 +26,7 @@ import io.hadron.proto.wire.NodeGroupsRequest;
 import io.hadron.proto.wire.NodeGroupsResponse;
 import io.hadron.proto.wire.NodeStatus;
 import io.hadron.proto.wire.StatusResponse;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.node.StartedNodes;

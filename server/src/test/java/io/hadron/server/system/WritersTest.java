@@ -13,7 +13,7 @@ import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.proto.wire.peer.SystemFlush;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditLine;
 import io.hadron.server.audit.AuditQueue;

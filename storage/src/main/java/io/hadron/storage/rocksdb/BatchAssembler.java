@@ -6,6 +6,7 @@ import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.WriteRefusal;
 import io.hadron.storage.WriteRefusal.Reason;
+import io.hadron.storage.journal.PayloadPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

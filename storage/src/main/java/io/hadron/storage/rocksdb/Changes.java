@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.NativeBuffer;
 import java.nio.ByteBuffer;
 import org.rocksdb.RocksDBException;
 

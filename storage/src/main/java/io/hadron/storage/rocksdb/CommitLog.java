@@ -5,7 +5,7 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Makes commits durable: the {@link Journal}, or the database's {@link WriteAheadLog} in stores
- * that an older build may still open. Its numbers go to the {@link Witness}.
+ * that an older build may still open. Its numbers go to the {@code Witness}.
  */
 sealed interface CommitLog permits Journal, WriteAheadLog {
     /** Whether the next commit keeps its large batches out of the database. */

@@ -6,6 +6,8 @@ import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
 import io.hadron.storage.WriteRefusal;
+import io.hadron.storage.files.IdentityFile;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

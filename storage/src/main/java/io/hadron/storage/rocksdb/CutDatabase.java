@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.StoreFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

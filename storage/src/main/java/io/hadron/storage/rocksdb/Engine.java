@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.journal.JournalPosition;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

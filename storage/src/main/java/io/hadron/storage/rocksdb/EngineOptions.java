@@ -1,6 +1,7 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.StorageConfig;
+import io.hadron.storage.files.DirectAccess;
 import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;

@@ -2,6 +2,8 @@ package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreClosedException;
+import io.hadron.storage.files.DiskSpace;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;

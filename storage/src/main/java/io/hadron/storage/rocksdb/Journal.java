@@ -1,5 +1,10 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.journal.JournalFrame;
+import io.hadron.storage.journal.JournalPosition;
+import io.hadron.storage.journal.JournalSeal;
+import io.hadron.storage.journal.OutputFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,5 +1,13 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.PastStop;
+import io.hadron.storage.files.SetAside;
+import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.journal.JournalPosition;
+import io.hadron.storage.journal.JournalReader;
+import io.hadron.storage.journal.JournalSeal;
+import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,14 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.PastStop;
+import io.hadron.storage.journal.JournalFrame;
+import io.hadron.storage.journal.JournalPosition;
+import io.hadron.storage.journal.JournalReader;
+import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.TailDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,10 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.PastStop;
+import io.hadron.storage.files.SetAside;
+import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

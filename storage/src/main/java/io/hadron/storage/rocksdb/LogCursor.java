@@ -1,5 +1,7 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.journal.PayloadPointer;
+import io.hadron.storage.journal.PayloadSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package io.hadron.storage.rocksdb;
 import io.hadron.storage.BatchFrame;
 import io.hadron.storage.LogBounds;
 import io.hadron.storage.ReadOutcome;
+import io.hadron.storage.journal.PayloadSource;
 import java.nio.ByteBuffer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;

@@ -1,5 +1,9 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.PastStop;
+import io.hadron.storage.files.SetAside;
+import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;

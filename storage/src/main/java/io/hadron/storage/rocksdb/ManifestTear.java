@@ -2,6 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.hadron.storage.files.SetAside;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

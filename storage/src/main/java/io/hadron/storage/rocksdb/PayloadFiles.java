@@ -1,6 +1,16 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.DurableFile;
+import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.NativeBuffer;
+import io.hadron.storage.journal.JournalPosition;
+import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.PayloadPointer;
+import io.hadron.storage.journal.PayloadPolicy;
+import io.hadron.storage.journal.PayloadReads;
+import io.hadron.storage.journal.SlowDeletion;
+import io.hadron.storage.journal.SpareFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,8 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.BatchFrame;
+import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.PayloadPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.journal.PayloadFile;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;

@@ -1,5 +1,9 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.NativeBuffer;
+import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.PayloadPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

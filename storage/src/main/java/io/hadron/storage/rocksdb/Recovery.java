@@ -1,5 +1,7 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.SetAside;
+import io.hadron.storage.journal.JournalPosition;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;

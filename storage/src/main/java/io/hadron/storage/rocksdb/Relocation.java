@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.journal.PayloadPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.hadron.storage.BatchFrame;
 import io.hadron.storage.StorageLimits;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.WriteRefusal;
+import io.hadron.storage.journal.PayloadPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.hadron.storage.rocksdb;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.DiskSpace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

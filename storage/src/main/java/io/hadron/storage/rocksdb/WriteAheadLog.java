@@ -1,5 +1,8 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.journal.JournalPosition;
+import io.hadron.storage.journal.OutputFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.storage.StorageSpace;
 import io.hadron.storage.StoreObserver;
+import io.hadron.storage.files.DiskSpace;
+import io.hadron.storage.files.StoreFiles;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

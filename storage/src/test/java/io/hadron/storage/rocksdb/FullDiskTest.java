@@ -16,6 +16,7 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.StoreWrite;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

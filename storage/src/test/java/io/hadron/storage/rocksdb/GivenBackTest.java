@@ -6,6 +6,8 @@ import io.hadron.storage.Batches;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.Witness;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.StorageConfig;
+import io.hadron.storage.journal.PayloadPolicy;
 import org.junit.jupiter.api.Tag;
 
 /** The same store below the journal's feature level, with batches of both kinds. */

@@ -8,6 +8,7 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.Witness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,8 @@ import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.PayloadPointer;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

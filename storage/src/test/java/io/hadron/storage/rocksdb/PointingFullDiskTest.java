@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.journal.PayloadPolicy;
 import org.junit.jupiter.api.Tag;
 
 /** The same, with all batches in payload files. */

@@ -10,6 +10,7 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

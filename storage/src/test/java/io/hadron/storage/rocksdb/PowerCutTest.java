@@ -16,6 +16,7 @@ import io.hadron.storage.Store;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.BootId;
 import java.io.BufferedReader;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

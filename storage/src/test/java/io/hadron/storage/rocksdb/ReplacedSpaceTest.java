@@ -6,6 +6,7 @@ import io.hadron.storage.Batches;
 import io.hadron.storage.LogBounds;
 import io.hadron.storage.RetentionPolicy;
 import io.hadron.storage.StoreOp;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -10,6 +10,7 @@ import io.hadron.storage.StorageMemory;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;

@@ -15,6 +15,8 @@ import io.hadron.storage.Store;
 import io.hadron.storage.StoreContract;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
+import io.hadron.storage.files.BootId;
+import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

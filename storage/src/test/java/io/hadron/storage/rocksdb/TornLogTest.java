@@ -8,6 +8,7 @@ import io.hadron.storage.Store;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.Witness;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;

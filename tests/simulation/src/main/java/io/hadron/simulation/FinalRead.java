@@ -4,7 +4,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerMachine;
-import io.hadron.core.consumer.OffsetFate;
+import io.hadron.core.consumer.model.OffsetFate;
 import io.hadron.core.model.ObjectId;
 import io.hadron.history.History;
 import io.hadron.history.Observation;

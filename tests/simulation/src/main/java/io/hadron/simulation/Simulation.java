@@ -2,7 +2,7 @@ package io.hadron.simulation;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.core.consumer.ConsumerMachine;
-import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.replication.ContradictionException;
 import io.hadron.history.History;

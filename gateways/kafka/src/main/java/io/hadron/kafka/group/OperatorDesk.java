@@ -15,7 +15,7 @@ import io.hadron.proto.wire.KafkaPosition;
 import io.hadron.proto.wire.KafkaStreamPositions;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressPage;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.kafkagroup.KafkaGroupDesk;
 import io.hadron.server.kafka.KafkaHost;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.hadron.kafka.share;
 
-import io.hadron.core.consumer.DeliveryToken;
+import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.proto.wire.Settlement;
 import io.hadron.proto.wire.Verdict;
 

@@ -1,6 +1,6 @@
 package io.hadron.operations.backup.format;
 
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 
 /**
  * The progress of a group or pipeline in one partition.

@@ -7,7 +7,7 @@ import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
 import io.hadron.client.internal.progress.ProgressCalls;
 import io.hadron.client.internal.progress.ProgressReading;
 import io.hadron.client.internal.progress.ProgressRow;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;

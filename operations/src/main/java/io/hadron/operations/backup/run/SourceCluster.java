@@ -7,7 +7,7 @@ import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.compaction.Marks;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;

@@ -17,7 +17,7 @@ import io.hadron.client.internal.admin.BackupCalls;
 import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.compaction.Marks;
-import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.PointWriter;

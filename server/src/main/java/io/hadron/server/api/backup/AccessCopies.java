@@ -15,7 +15,7 @@ import io.hadron.proto.wire.AccessInstallResponse;
 import io.hadron.proto.wire.SavedCredential;
 import io.hadron.server.api.AccessChanges;
 import io.hadron.server.api.AuthParts;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.StreamSupport;

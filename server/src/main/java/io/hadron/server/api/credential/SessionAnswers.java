@@ -21,7 +21,7 @@ import io.hadron.server.api.AccessChanges;
 import io.hadron.server.api.Admissions;
 import io.hadron.server.api.AuthParts;
 import io.hadron.server.api.Call;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.auth.Authentication.Accepted;
 import io.hadron.server.auth.Authentication.Refused;
 import io.hadron.server.auth.Credentials;

@@ -14,7 +14,7 @@ import io.hadron.proto.wire.TokenRevokeRequest;
 import io.hadron.server.api.AccessChanges;
 import io.hadron.server.api.AuthParts;
 import io.hadron.server.api.Call;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.auth.StoredSecret;
 import java.time.Duration;
 

@@ -8,7 +8,7 @@ import io.hadron.proto.wire.KafkaCopies;
 import io.hadron.proto.wire.KafkaGroupState;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressPage;
-import io.hadron.server.api.RequestFailure;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;

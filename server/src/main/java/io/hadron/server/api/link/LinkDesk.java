@@ -6,8 +6,8 @@ import io.hadron.proto.wire.LinkSourceRequest;
 import io.hadron.proto.wire.LinkSourceResponse;
 import io.hadron.proto.wire.LinkStatusRequest;
 import io.hadron.proto.wire.LinkStatusResponse;
-import io.hadron.server.api.RequestFailure;
 import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.calls.RequestFailure;
 
 /** Answers the requests about links. The methods block. */
 public interface LinkDesk {

@@ -12,9 +12,9 @@ import io.hadron.proto.wire.PromoteRequest;
 import io.hadron.proto.wire.PromoteResponse;
 import io.hadron.proto.wire.PromotedMirror;
 import io.hadron.server.api.AuditSubject;
-import io.hadron.server.api.Commands;
-import io.hadron.server.api.RequestFailure;
-import io.hadron.server.api.ServingWatch;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.schema.Commands;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,6 @@ package io.hadron.server.api.tables;
 
 import io.hadron.server.api.AdminOperations;
 import io.hadron.server.api.DataOperations;
-import io.hadron.server.api.NodeOperations;
 import io.hadron.server.api.Operation;
 import io.hadron.server.api.SecureOperations;
 import io.hadron.server.api.Table;
@@ -10,6 +9,7 @@ import io.hadron.server.api.backup.BackupOperations;
 import io.hadron.server.api.credential.AccessOperations;
 import io.hadron.server.api.kafkagroup.KafkaGroupOperations;
 import io.hadron.server.api.link.LinkOperations;
+import io.hadron.server.api.node.NodeOperations;
 import io.hadron.server.api.progress.ProgressOperations;
 import io.hadron.server.api.registry.RegistryOperations;
 import io.hadron.server.api.tier.TierOperations;

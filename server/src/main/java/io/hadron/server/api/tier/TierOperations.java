@@ -14,10 +14,10 @@ import io.hadron.proto.wire.TierVerifyRequest;
 import io.hadron.proto.wire.TierVerifyResponse;
 import io.hadron.server.api.NodeParts;
 import io.hadron.server.api.Operation.Unary;
-import io.hadron.server.api.RequestFailure;
 import io.hadron.server.api.Table;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.calls.RequestFailure;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

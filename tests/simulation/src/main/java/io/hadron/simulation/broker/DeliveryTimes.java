@@ -1,7 +1,7 @@
 package io.hadron.simulation.broker;
 
 import io.hadron.control.session.TrafficObserver;
-import io.hadron.core.consumer.DeliveryToken;
+import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.model.ObjectId;
 import io.hadron.simulation.world.Life;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.Settlements;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
-import io.hadron.core.consumer.DeliveryToken;
+import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.model.ObjectId;
 import io.hadron.history.Observation;
 import io.hadron.proto.wire.DeliveredRange;

@@ -2,7 +2,7 @@ package io.hadron.simulation.broker;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.replication.Backlog;
 import io.hadron.simulation.controller.SimGroup;
 import java.util.ArrayList;

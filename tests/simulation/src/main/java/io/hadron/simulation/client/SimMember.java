@@ -1,6 +1,6 @@
 package io.hadron.simulation.client;
 
-import io.hadron.core.consumer.DeliveryToken;
+import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.history.Observation;
 import io.hadron.history.Observation.SettleKind;
 import io.hadron.history.Observation.Settled;

@@ -4,7 +4,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadablePartition;
-import io.hadron.core.consumer.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.model.ObjectId;
 import io.hadron.history.Observation.Sought;
 import io.hadron.history.Span;

@@ -1,7 +1,7 @@
 package io.hadron.simulation.mirror;
 
 import io.hadron.control.consumer.ConsumerController;
-import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.history.Rule;

@@ -2,7 +2,7 @@ package io.hadron.simulation.mirror;
 
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.core.consumer.ConsumerMachine;
-import io.hadron.core.consumer.OffsetFate;
+import io.hadron.core.consumer.model.OffsetFate;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;

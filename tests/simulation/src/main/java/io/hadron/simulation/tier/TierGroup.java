@@ -6,7 +6,7 @@ import io.hadron.control.consumer.Settlements;
 import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.StreamController;
-import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.OpenTransactions;

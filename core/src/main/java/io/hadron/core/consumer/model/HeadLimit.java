@@ -1,0 +1,20 @@
+package io.hadron.core.consumer.model;
+
+import io.hadron.core.model.ObjectId;
+
+/** Stops the head of a group before records of open transactions. */
+@FunctionalInterface
+public interface HeadLimit {
+    HeadLimit NONE = (group, head) -> Long.MAX_VALUE;
+
+    /** Returns the first offset from the head on that the group must not pass now. */
+    long of(ObjectId group, long head);
+
+    /**
+     * Returns the offset below which a group's records cannot be read now. A group without an order
+     * hands out other messages meanwhile.
+     */
+    default long readableFrom(ObjectId group) {
+        return 0;
+    }
+}
