@@ -34,7 +34,7 @@ import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.TokenHash;
 import io.hadron.proto.AccessTokens;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ConfigLoader;
@@ -141,7 +141,7 @@ final class LocalNode implements AutoCloseable {
                         partitions,
                         config.storage().retentionInterval(),
                         () -> disks.measure(controller.current()));
-        ServingWatch watch = new ServingWatch(controller::current);
+        ServingWaiter watch = new ServingWaiter(controller::current);
         controller.listen((state, events) -> {
             director.onEvents(state, events);
             watch.changed();

@@ -18,9 +18,9 @@ import io.hadron.proto.wire.Outcome;
 import io.hadron.proto.wire.Revoked;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.calls.ServingWatch;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.SchemaWire;
+import io.hadron.server.api.calls.ServingWaiter;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.SchemaWireCodec;
 import io.hadron.server.config.SecurityConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,10 @@ import org.slf4j.LoggerFactory;
  * threads.
  */
 public record AccessChanges(
-        Api.Node node, Supplier<MetadataView> metadata, ServingWatch watch, SecurityConfig config) {
+        Api.Node node,
+        Supplier<MetadataView> metadata,
+        ServingWaiter watch,
+        SecurityConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger(AccessChanges.class);
     private static final long PATIENCE_SECONDS = 4;
 
@@ -147,10 +150,10 @@ public record AccessChanges(
 
     private long commit(Supplier<AccessCommand> command)
             throws RequestFailure, InterruptedException {
-        MetadataOutcome outcome = new Commands(node.sender()).send(valid(command));
+        MetadataOutcome outcome = new ControllerCommands(node.sender()).send(valid(command));
         if (outcome instanceof MetadataOutcome.Rejected(var problems)) {
             Failure.Builder failure =
-                    SchemaWire.rejected(problems).failure().toBuilder()
+                    SchemaWireCodec.rejected(problems).failure().toBuilder()
                             .clearProblems()
                             .setAdvice(problems.getFirst().advice());
             if (failure.getCode() == ErrorCode.INVALID_DDL.number()) {

@@ -40,7 +40,7 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.api.schema.SchemaRequests;
+import io.hadron.server.api.schema.SchemaRequestParser;
 import io.hadron.server.audit.Orders;
 
 /** The operations of operators on objects, groups, transactions and pipelines. */
@@ -54,15 +54,15 @@ public final class AdminOperations {
 
     public static final Unary<ChangeRequest, ChangeResponse> PLAN =
             TABLE.row("PLAN", ChangeRequest.parser())
-                    .reading(SchemaRequests::documents)
-                    .needs(SchemaRequests.Documents::needs)
+                    .reading(SchemaRequestParser::documents)
+                    .needs(SchemaRequestParser.Documents::needs)
                     .unaudited()
                     .blocking((node, call) -> call.shown().of(node.changes.plan(call.request())));
 
     public static final Unary<ChangeRequest, ChangeResponse> APPLY =
             TABLE.row("APPLY", ChangeRequest.parser())
-                    .reading(SchemaRequests::documents)
-                    .needs(SchemaRequests.Documents::needs)
+                    .reading(SchemaRequestParser::documents)
+                    .needs(SchemaRequestParser.Documents::needs)
                     .revoking((node, call) ->
                             node.accessChanges.inForce(
                                     call.admissions(), node.changes.apply(call)));
@@ -75,7 +75,7 @@ public final class AdminOperations {
 
     public static final Unary<DeleteRequest, ChangeResponse> DELETE =
             TABLE.row("DELETE", DeleteRequest.parser())
-                    .reading(SchemaRequests::deletion)
+                    .reading(SchemaRequestParser::deletion)
                     .needs(changes -> Needs.each(changes.deletes(), Needs::deletion))
                     .subject((changes, _) -> AdminAudit.deletion(changes))
                     .revoking((node, call) ->
@@ -100,7 +100,7 @@ public final class AdminOperations {
 
     public static final Unary<DescribeRequest, DescribeResponse> DESCRIBE =
             TABLE.row("DESCRIBE", DescribeRequest.parser())
-                    .reading(request -> SchemaRequests.ref(request.getObject()))
+                    .reading(request -> SchemaRequestParser.ref(request.getObject()))
                     .needs(ref -> Needs.object(Right.VIEW, ref))
                     .unaudited()
                     .blocking((node, call) ->

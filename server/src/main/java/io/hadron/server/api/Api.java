@@ -15,8 +15,8 @@ import io.hadron.raft.ClusterController;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.RolePolicy;
 import io.hadron.server.api.access.WouldRefuse;
-import io.hadron.server.api.calls.ServingWatch;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.calls.ServingWaiter;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.Membership;
@@ -81,7 +81,7 @@ public final class Api {
             Node node,
             Supplier<MetadataView> metadata,
             Partitions partitions,
-            ServingWatch watch,
+            ServingWaiter watch,
             TrafficObserver traffic) {
         handlers = new Handlers(config, node, metadata, partitions, watch, traffic);
         parts = new NodeParts(this, config, node, watch);
@@ -121,7 +121,7 @@ public final class Api {
         return handlers.imports;
     }
 
-    public SystemStreamUse systemStreams() {
+    public SystemStreamCreator systemStreams() {
         return handlers.system;
     }
 

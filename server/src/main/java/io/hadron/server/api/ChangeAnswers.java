@@ -13,10 +13,10 @@ import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.CheckedChanges;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.ScheduleStart;
-import io.hadron.server.api.schema.SchemaRequests;
+import io.hadron.server.api.schema.CheckedSchemaChanges;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.ScheduleStartTime;
+import io.hadron.server.api.schema.SchemaRequestParser;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,20 +25,20 @@ record ChangeAnswers(
         SchemaAnswers schema,
         StreamDefaults defaults,
         ReplicaMinimum minimum,
-        Commands commands,
+        ControllerCommands commands,
         FreshMetadata fresh,
-        CheckedChanges checked,
-        ScheduleStart start) {
-    ChangeResponse plan(SchemaRequests.Documents documents)
+        CheckedSchemaChanges checked,
+        ScheduleStartTime start) {
+    ChangeResponse plan(SchemaRequestParser.Documents documents)
             throws RequestFailure, InterruptedException {
         requireNodes(documents.parsed());
         return schema.plan(withDefaults(documents));
     }
 
-    ChangeResponse apply(Call<SchemaRequests.Documents, ?> call)
+    ChangeResponse apply(Call<SchemaRequestParser.Documents, ?> call)
             throws RequestFailure, InterruptedException {
         requireNodes(call.request().parsed());
-        CheckedChanges.Sender sender = sender(call);
+        CheckedSchemaChanges.Sender sender = sender(call);
         try {
             return call.shown()
                     .of(
@@ -65,12 +65,12 @@ record ChangeAnswers(
         }
     }
 
-    private SchemaRequests.Documents withDefaults(SchemaRequests.Documents documents) {
+    private SchemaRequestParser.Documents withDefaults(SchemaRequestParser.Documents documents) {
         DdlResult parsed = documents.parsed();
         if (!defaults.concern(parsed.documents())) {
             return documents;
         }
-        return new SchemaRequests.Documents(
+        return new SchemaRequestParser.Documents(
                 documents.request(),
                 new DdlResult(
                         defaults.fill(schema.view(), parsed.documents()),
@@ -78,7 +78,7 @@ record ChangeAnswers(
                         parsed.broken()));
     }
 
-    private CheckedChanges.Sender sender(Call<SchemaRequests.Documents, ?> call) {
+    private CheckedSchemaChanges.Sender sender(Call<SchemaRequestParser.Documents, ?> call) {
         List<DesiredObject> written = call.request().parsed().documents();
         if (defaults.concern(written)) {
             // Only a pinned change cannot reach a stream that somebody has created meanwhile.
@@ -116,7 +116,7 @@ record ChangeAnswers(
                 pinned.timeMs());
     }
 
-    private long check(Call<SchemaRequests.Documents, ?> call)
+    private long check(Call<SchemaRequestParser.Documents, ?> call)
             throws RequestFailure, InterruptedException {
         long version = fresh.fresh().schemaVersion();
         call.checkpoint().require(AdminOperations.APPLY.name(), call.request().needs());

@@ -7,19 +7,19 @@ import io.hadron.control.share.Shares;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.proto.wire.AllocateProducerResponse;
-import io.hadron.server.api.batch.BatchChecks;
+import io.hadron.server.api.batch.ProducerBatchChecks;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.api.group.GroupAnswers;
-import io.hadron.server.api.schema.CheckedChanges;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.NamespaceUse;
-import io.hadron.server.api.schema.ProducerIds;
-import io.hadron.server.api.schema.RecordSizes;
-import io.hadron.server.api.schema.ScheduleStart;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.CheckedSchemaChanges;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.NamespaceDiskUsage;
+import io.hadron.server.api.schema.ProducerIdAllocator;
+import io.hadron.server.api.schema.RecordSizeCheck;
+import io.hadron.server.api.schema.ScheduleStartTime;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.config.ServerConfig;
@@ -39,7 +39,7 @@ final class Handlers {
     final ClusterSight sight;
     final AuditQueue audit = new AuditQueue();
     final DoorAudit door;
-    final SystemStreamUse system;
+    final SystemStreamCreator system;
     final ProduceRequests produce;
     final ReadRequests read;
     final CopyRequests copies;
@@ -64,28 +64,28 @@ final class Handlers {
     final ScheduleOrders scheduleOrders;
     final ChangeAnswers changes;
     final GroupAnswers groups;
-    final ProducerIds producerIds;
+    final ProducerIdAllocator producerIds;
     private final boolean servesKafka;
     final AuthParts auth;
     final AccessChanges accessChanges;
-    final NamespaceUse use;
+    final NamespaceDiskUsage use;
 
     Handlers(
             ServerConfig config,
             Api.Node node,
             Supplier<MetadataView> metadata,
             Partitions partitions,
-            ServingWatch watch,
+            ServingWaiter watch,
             TrafficObserver traffic) {
-        Commands commands = new Commands(node.sender());
+        ControllerCommands commands = new ControllerCommands(node.sender());
         this.metadata = metadata;
         this.sight = node.cluster();
         this.door = new DoorAudit(audit, metadata);
         this.fresh = new FreshMetadata(node.controller());
-        this.system = new SystemStreamUse(metadata, fresh, commands, watch);
+        this.system = new SystemStreamCreator(metadata, fresh, commands, watch);
         PartitionLookup lookup = new PartitionLookup(partitions, metadata);
-        BatchChecks checks =
-                new BatchChecks(
+        ProducerBatchChecks checks =
+                new ProducerBatchChecks(
                         config.limits(),
                         node.cluster()::latestTimeMs,
                         () -> metadata.get().featureLevel());
@@ -107,7 +107,7 @@ final class Handlers {
         this.schema =
                 new SchemaAnswers(
                         metadata,
-                        new RecordSizes(config.limits()),
+                        new RecordSizeCheck(config.limits()),
                         watch,
                         new PartitionAnswers(
                                 () -> metadata.get().without(node.cluster().missing()), partitions),
@@ -123,15 +123,15 @@ final class Handlers {
                         config.cluster().replicaMinimum(),
                         commands,
                         fresh,
-                        new CheckedChanges(),
-                        new ScheduleStart(sight::clockErrorMs));
+                        new CheckedSchemaChanges(),
+                        new ScheduleStartTime(sight::clockErrorMs));
         this.scheduleOrders =
                 new ScheduleOrders(commands, fresh, watch, changes.start(), schedules);
-        this.producerIds = new ProducerIds(commands);
+        this.producerIds = new ProducerIdAllocator(commands);
         this.servesKafka = config.kafka().enabled();
         this.auth = new AuthParts(config, node, metadata);
         this.accessChanges = new AccessChanges(node, metadata, watch, config.security());
-        this.use = new NamespaceUse(metadata, partitions.quotas());
+        this.use = new NamespaceDiskUsage(metadata, partitions.quotas());
     }
 
     AllocateProducerResponse newProducer() throws RequestFailure, InterruptedException {

@@ -19,18 +19,19 @@ import io.hadron.proto.wire.PipelineOrderResponse;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.api.batch.BatchChecks;
-import io.hadron.server.api.batch.SingleRecords;
+import io.hadron.server.api.batch.ProducerBatchChecks;
+import io.hadron.server.api.batch.SingleRecordBatches;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import io.hadron.server.gateway.GatewayAccess;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the questions and orders of operators about pipelines, and redacts the answers. */
-record InstanceRequests(PipelineRequests pipelines, PartitionLookup lookup, BatchChecks checks) {
+record InstanceRequests(
+        PipelineRequests pipelines, PartitionLookup lookup, ProducerBatchChecks checks) {
     void figures(Call<PipelineAt, PipelineFigures> call) throws RequestFailure {
         PipelineAt at = call.request();
         Reply<PipelineFigures> reply =
@@ -76,10 +77,10 @@ record InstanceRequests(PipelineRequests pipelines, PartitionLookup lookup, Batc
         MetadataView view = lookup.metadata().get();
         switch (order) {
             case ORDER_RETRY_LATEST, ORDER_RERUN_LATEST, ORDER_COMPENSATE ->
-                    SystemStreamUse.requireLevel(
+                    SystemStreamCreator.requireLevel(
                             view, "--latest and --compensate", FeatureLevel.WORKFLOWS);
             case ORDER_RESOLVE, ORDER_REDRIVE ->
-                    SystemStreamUse.requireLevel(
+                    SystemStreamCreator.requireLevel(
                             view, "resolving and reopening instances", FeatureLevel.OUTCOMES);
             case ORDER_RETRY,
                     ORDER_CANCEL,
@@ -100,7 +101,7 @@ record InstanceRequests(PipelineRequests pipelines, PartitionLookup lookup, Batc
         }
         for (ByteString record : request.getRecordsList()) {
             ByteBuffer batch =
-                    SingleRecords.split(ByteBuffer.wrap(record.toByteArray()), 1).getFirst();
+                    SingleRecordBatches.split(ByteBuffer.wrap(record.toByteArray()), 1).getFirst();
             Failure flaw = checks.flawOfSingle(batch, PipelineLimits.RECORD_BYTES);
             if (flaw != null) {
                 throw new RequestFailure(

@@ -7,7 +7,7 @@ import io.hadron.core.model.MirrorSpec;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ImportRequest;
 import io.hadron.proto.wire.ImportResponse;
-import io.hadron.server.api.batch.BatchChecks;
+import io.hadron.server.api.batch.ProducerBatchChecks;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
 
@@ -16,9 +16,9 @@ import io.hadron.server.api.calls.RequestFailure;
  */
 public final class MirrorImports {
     private final PartitionLookup lookup;
-    private final BatchChecks checks;
+    private final ProducerBatchChecks checks;
 
-    MirrorImports(PartitionLookup lookup, BatchChecks checks) {
+    MirrorImports(PartitionLookup lookup, ProducerBatchChecks checks) {
         this.lookup = lookup;
         this.checks = checks;
     }

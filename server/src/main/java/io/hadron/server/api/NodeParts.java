@@ -9,13 +9,13 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.calls.ServingWatch;
-import io.hadron.server.api.schema.Commands;
+import io.hadron.server.api.calls.ServingWaiter;
+import io.hadron.server.api.schema.ControllerCommands;
 import io.hadron.server.config.ServerConfig;
 import java.util.function.Supplier;
 
 /** The parts of a node from which a {@link Table} builds its handlers. They check no rights. */
-public record NodeParts(Api api, ServerConfig config, Api.Node node, ServingWatch watch) {
+public record NodeParts(Api api, ServerConfig config, Api.Node node, ServingWaiter watch) {
     public Supplier<MetadataView> metadata() {
         return api.handlers.metadata;
     }
@@ -28,8 +28,8 @@ public record NodeParts(Api api, ServerConfig config, Api.Node node, ServingWatc
         return api.handlers.read.lookup();
     }
 
-    public Commands commands() {
-        return new Commands(node.sender());
+    public ControllerCommands commands() {
+        return new ControllerCommands(node.sender());
     }
 
     public AuthParts auth() {

@@ -27,7 +27,7 @@ import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.api.batch.BatchChecks;
+import io.hadron.server.api.batch.ProducerBatchChecks;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
 import java.nio.ByteBuffer;
@@ -170,7 +170,7 @@ public final class PartitionWrites {
                     ErrorCode.INVALID_BATCH,
                     "producer id " + batch.producerId() + " belongs to no transactional id");
         }
-        BatchChecks.checkKeys(bytes, place, spec);
+        ProducerBatchChecks.checkKeys(bytes, place, spec);
         node.oldRecords.checkForeign(place, batch.maxTimestampMs());
         checkDelays(BatchView.of(bytes, 0), spec);
         return batch;

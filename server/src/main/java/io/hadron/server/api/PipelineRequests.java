@@ -33,8 +33,8 @@ import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportRequest;
 import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.server.api.access.Guard;
-import io.hadron.server.api.batch.BatchChecks;
-import io.hadron.server.api.batch.SingleRecords;
+import io.hadron.server.api.batch.ProducerBatchChecks;
+import io.hadron.server.api.batch.SingleRecordBatches;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
@@ -52,9 +52,9 @@ final class PipelineRequests {
 
     private final PartitionLookup lookup;
     private final FreshMetadata fresh;
-    private final BatchChecks checks;
+    private final ProducerBatchChecks checks;
 
-    PipelineRequests(PartitionLookup lookup, FreshMetadata fresh, BatchChecks checks) {
+    PipelineRequests(PartitionLookup lookup, FreshMetadata fresh, ProducerBatchChecks checks) {
         this.lookup = lookup;
         this.fresh = fresh;
         this.checks = checks;
@@ -181,7 +181,8 @@ final class PipelineRequests {
         // Large outputs stay in their request, which counts towards limits.inbound while it waits.
         boolean large = payload.size() > PipelineLimits.SMALL_BYTES && hasLarge(payload, count);
         for (ByteBuffer bytes :
-                SingleRecords.split(large ? payload.bytes() : SingleRecords.copy(payload), count)) {
+                SingleRecordBatches.split(
+                        large ? payload.bytes() : SingleRecordBatches.copy(payload), count)) {
             outputs.add(new ReportedOutput(bytes, checks.flawOfOutput(bytes)));
         }
         Reply<TaskReportResponse> reply = call.reply();
@@ -201,7 +202,7 @@ final class PipelineRequests {
      */
     private boolean hasLarge(Payload payload, int count) throws RequestFailure {
         int small =
-                SingleRecords.split(payload.bytes(), count).stream()
+                SingleRecordBatches.split(payload.bytes(), count).stream()
                         .mapToInt(ByteBuffer::remaining)
                         .filter(size -> size <= PipelineLimits.SMALL_BYTES)
                         .sum();

@@ -14,8 +14,8 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.IdVerdict;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.ProduceResponse;
-import io.hadron.server.api.batch.BatchChecks;
-import io.hadron.server.api.batch.OldRecords;
+import io.hadron.server.api.batch.ProducerBatchChecks;
+import io.hadron.server.api.batch.RecordAgeCheck;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +29,14 @@ final class ProduceRequests {
     private static final int DEFAULT_TIMEOUT_MS = 30_000;
 
     final PartitionLookup lookup;
-    final BatchChecks checks;
-    final OldRecords oldRecords;
+    final ProducerBatchChecks checks;
+    final RecordAgeCheck oldRecords;
     final TrafficObserver traffic;
 
-    ProduceRequests(PartitionLookup lookup, BatchChecks checks, TrafficObserver traffic) {
+    ProduceRequests(PartitionLookup lookup, ProducerBatchChecks checks, TrafficObserver traffic) {
         this.lookup = lookup;
         this.checks = checks;
-        this.oldRecords = new OldRecords(lookup.metadata());
+        this.oldRecords = new RecordAgeCheck(lookup.metadata());
         this.traffic = traffic;
     }
 
@@ -60,7 +60,7 @@ final class ProduceRequests {
         Payload payload = call.input().payload();
         BatchInfo batch = checks.check(payload.bytes(), partition.spec());
         PartitionLookup.requireWritable(partition.place(), partition.spec());
-        BatchChecks.checkKeys(payload.bytes(), partition.place(), partition.spec());
+        ProducerBatchChecks.checkKeys(payload.bytes(), partition.place(), partition.spec());
         if (batch.isIntent()) {
             throw new RequestFailure(
                     ErrorCode.INVALID_BATCH,

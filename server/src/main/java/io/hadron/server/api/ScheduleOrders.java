@@ -20,20 +20,20 @@ import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.calls.ServingWatch;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.ScheduleStart;
-import io.hadron.server.api.schema.SchemaWire;
+import io.hadron.server.api.calls.ServingWaiter;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.ScheduleStartTime;
+import io.hadron.server.api.schema.SchemaWireCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
 /** Pauses, resumes and triggers schedules. On virtual threads. */
 record ScheduleOrders(
-        Commands commands,
+        ControllerCommands commands,
         FreshMetadata fresh,
-        ServingWatch serving,
-        ScheduleStart clock,
+        ServingWaiter serving,
+        ScheduleStartTime clock,
         ScheduleAnswers leaders) {
     private static final Duration LEADER_PATIENCE = Duration.ofSeconds(3);
     private static final long POLL_MS = 20;
@@ -56,7 +56,7 @@ record ScheduleOrders(
                 commands.send(
                         new MetadataCommand.PauseSchedule(ref.qualified(), paused, clock.nowMs()));
         if (outcome instanceof MetadataOutcome.Rejected rejected) {
-            throw SchemaWire.rejected(rejected.problems());
+            throw SchemaWireCodec.rejected(rejected.problems());
         }
         var applied = (MetadataOutcome.ChangeSetApplied) outcome;
         serving.await(List.of(ref), applied.version());

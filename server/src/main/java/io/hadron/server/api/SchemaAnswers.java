@@ -38,15 +38,15 @@ import io.hadron.proto.wire.ObjectInfo;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Redaction;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.api.group.GroupAnswers;
-import io.hadron.server.api.schema.CheckedChanges;
-import io.hadron.server.api.schema.IdleQuotas;
-import io.hadron.server.api.schema.KeysInDocuments;
-import io.hadron.server.api.schema.MissingPlugins;
-import io.hadron.server.api.schema.RecordSizes;
-import io.hadron.server.api.schema.SchemaRequests;
-import io.hadron.server.api.schema.SchemaWire;
+import io.hadron.server.api.schema.CheckedSchemaChanges;
+import io.hadron.server.api.schema.DocumentKeyMasker;
+import io.hadron.server.api.schema.IgnoredQuotaWarnings;
+import io.hadron.server.api.schema.MissingPluginWarnings;
+import io.hadron.server.api.schema.RecordSizeCheck;
+import io.hadron.server.api.schema.SchemaRequestParser;
+import io.hadron.server.api.schema.SchemaWireCodec;
 import io.hadron.server.audit.JsonText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,16 +60,16 @@ import org.jspecify.annotations.Nullable;
 /** Answers requests that read or change the schema. */
 final class SchemaAnswers {
     private final Supplier<MetadataView> metadata;
-    private final RecordSizes sizes;
-    private final ServingWatch serving;
+    private final RecordSizeCheck sizes;
+    private final ServingWaiter serving;
     private final PartitionAnswers partitions;
     private final GroupAnswers groups;
     private final SecurityMode mode;
 
     SchemaAnswers(
             Supplier<MetadataView> metadata,
-            RecordSizes sizes,
-            ServingWatch serving,
+            RecordSizeCheck sizes,
+            ServingWaiter serving,
             PartitionAnswers partitions,
             GroupAnswers groups,
             SecurityMode mode) {
@@ -86,12 +86,12 @@ final class SchemaAnswers {
     }
 
     /** Plans the changes of the documents, and reports all their problems. */
-    ChangeResponse plan(SchemaRequests.Documents documents)
+    ChangeResponse plan(SchemaRequestParser.Documents documents)
             throws RequestFailure, InterruptedException {
         ChangeRequest request = documents.request();
         DdlResult parsed = documents.parsed();
         MetadataView view = metadata.get();
-        ChangeSet changes = SchemaRequests.changeSet(request, parsed);
+        ChangeSet changes = SchemaRequestParser.changeSet(request, parsed);
         Plan plan = Planner.plan(view, changes, parsed.broken());
         List<Problem> problems = new ArrayList<>(plan.problems());
         if (plan.isApplicable()) {
@@ -104,13 +104,13 @@ final class SchemaAnswers {
         problems.sort(
                 Problem.inOrderOf(
                         request.getFilesList().stream().map(file -> file.getName()).toList()));
-        return IdleQuotas.warn(
+        return IgnoredQuotaWarnings.warn(
                 mode,
-                MissingPlugins.warn(
+                MissingPluginWarnings.warn(
                         view,
                         plan,
-                        SchemaWire.plan(plan, consequences)
-                                .addAllProblems(SchemaWire.problems(problems))
+                        SchemaWireCodec.plan(plan, consequences)
+                                .addAllProblems(SchemaWireCodec.problems(problems))
                                 .build()));
     }
 
@@ -119,35 +119,36 @@ final class SchemaAnswers {
         List<Problem> problems = new ArrayList<>(sizes.problems(view, documents));
         problems.addAll(SystemDocuments.problems(view, documents));
         problems.addAll(KafkaAccounts.problems(view, documents));
-        problems.addAll(KeysInDocuments.problems(view, documents));
+        problems.addAll(DocumentKeyMasker.problems(view, documents));
         return problems;
     }
 
     /** Reports the problems of the documents, without regard to the present schema. */
     ChangeResponse lint(ChangeRequest request) throws RequestFailure {
-        DdlResult parsed = SchemaRequests.documents(request).parsed();
+        DdlResult parsed = SchemaRequestParser.documents(request).parsed();
         return ChangeResponse.newBuilder()
-                .addAllProblems(SchemaWire.problems(parsed.lint()))
-                .addAllChanges(SchemaWire.warnings(parsed.warnings()))
+                .addAllProblems(SchemaWireCodec.problems(parsed.lint()))
+                .addAllChanges(SchemaWireCodec.warnings(parsed.warnings()))
                 .build();
     }
 
     /** Applies all documents or none. Waits a moment until new partitions serve. */
-    ChangeResponse apply(SchemaRequests.Documents documents, CheckedChanges.Sender sender)
+    ChangeResponse apply(
+            SchemaRequestParser.Documents documents, CheckedSchemaChanges.Sender sender)
             throws RequestFailure, InterruptedException {
         ChangeRequest request = documents.request();
         DdlResult parsed = documents.parsed();
         if (!parsed.problems().isEmpty()) {
-            throw SchemaWire.rejected(parsed.problems());
+            throw SchemaWireCodec.rejected(parsed.problems());
         }
         List<Problem> refused = problems(metadata.get(), parsed.documents());
         if (!refused.isEmpty()) {
-            throw SchemaWire.rejected(refused);
+            throw SchemaWireCodec.rejected(refused);
         }
-        return commit(SchemaRequests.changeSet(request, parsed), sender);
+        return commit(SchemaRequestParser.changeSet(request, parsed), sender);
     }
 
-    ChangeResponse commit(ChangeSet changes, CheckedChanges.Sender sender)
+    ChangeResponse commit(ChangeSet changes, CheckedSchemaChanges.Sender sender)
             throws RequestFailure, InterruptedException {
         MetadataView view = metadata.get();
         Plan plan = Planner.plan(view, changes);
@@ -155,11 +156,11 @@ final class SchemaAnswers {
         MetadataCommand.ApplyChangeSet command = command(changes);
         List<Problem> tooMuch = HeapNeed.refusals(view, command);
         if (!tooMuch.isEmpty()) {
-            throw SchemaWire.rejected(tooMuch);
+            throw SchemaWireCodec.rejected(tooMuch);
         }
         Consequences consequences = groups.backlogs().consequences(view, plan);
         if (!consequences.problems().isEmpty()) {
-            throw SchemaWire.rejected(
+            throw SchemaWireCodec.rejected(
                     Stream.concat(consequences.problems().stream(), plan.problems().stream())
                             .toList());
         }
@@ -173,13 +174,13 @@ final class SchemaAnswers {
                                 .map(AppliedChange::ref)
                                 .toList(),
                         applied.version());
-                yield IdleQuotas.warn(
+                yield IgnoredQuotaWarnings.warn(
                         mode,
-                        MissingPlugins.warn(
-                                view, plan, SchemaWire.applied(plan, consequences, applied)));
+                        MissingPluginWarnings.warn(
+                                view, plan, SchemaWireCodec.applied(plan, consequences, applied)));
             }
             case MetadataOutcome.Rejected rejected ->
-                    throw SchemaWire.rejected(placed(rejected.problems(), plan));
+                    throw SchemaWireCodec.rejected(placed(rejected.problems(), plan));
             case MetadataOutcome.NodeAccepted _,
                     MetadataOutcome.EstablishedReported _,
                     MetadataOutcome.ProducerIdsAllocated _,
@@ -212,7 +213,7 @@ final class SchemaAnswers {
                         .flatMap(refs -> refs)
                         .anyMatch(ref -> ref.kind() == Kind.PIPELINE);
         if (namesPipeline && view.featureLevel() < FeatureLevel.PIPELINES) {
-            throw SchemaWire.rejected(
+            throw SchemaWireCodec.rejected(
                     plan.problems().isEmpty()
                             ? List.of(
                                     Problem.of(
@@ -360,7 +361,7 @@ final class SchemaAnswers {
                     case SchemaObject _ -> null;
                 };
         return ObjectInfo.newBuilder()
-                .setRef(SchemaWire.ref(object.ref()))
+                .setRef(SchemaWireCodec.ref(object.ref()))
                 .setId(BuiltInRoles.contains(object.ref()) ? 0 : object.id().value())
                 .setRevision(object.meta().revision())
                 .setYaml(DdlRenderer.yaml(object))

@@ -23,9 +23,9 @@ import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Redaction;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.CheckedChanges;
-import io.hadron.server.api.schema.SchemaWire;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.CheckedSchemaChanges;
+import io.hadron.server.api.schema.SchemaWireCodec;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import io.hadron.server.audit.AuditEvent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,12 +90,12 @@ public final class SchemaEditor {
         MetadataView view = node.metadata.get();
         Needs needs = needsToConfigure(view, changes.group());
         connection.checkpoint.require(operation, needs);
-        SystemStreamUse.requireLevel(view, "configs of Kafka's groups", FeatureLevel.KAFKA);
+        SystemStreamCreator.requireLevel(view, "configs of Kafka's groups", FeatureLevel.KAFKA);
         Failure failure = null;
         try {
             if (node.changes.commands().send(new MetadataCommand.ConfigureKafkaGroup(changes))
                     instanceof MetadataOutcome.Rejected rejected) {
-                failure = SchemaWire.rejected(rejected.problems()).failure();
+                failure = SchemaWireCodec.rejected(rejected.problems()).failure();
             }
         } catch (RequestFailure e) {
             failure = e.failure();
@@ -126,7 +126,7 @@ public final class SchemaEditor {
                     if (attempt < ATTEMPTS) {
                         continue;
                     }
-                    failure = CheckedChanges.keptWaiting().failure();
+                    failure = CheckedSchemaChanges.keptWaiting().failure();
                 }
                 for (SchemaEdit edit : edits) {
                     if (edits.size() > 1 && failure.getProblemsCount() > 0) {
@@ -149,7 +149,7 @@ public final class SchemaEditor {
     /** Removes the finished edits from the list, and notes the changes of the others. */
     private void attempt(List<SchemaEdit> edits, Map<SchemaEdit, ChangeSet> changes, boolean dryRun)
             throws RequestFailure, InterruptedException {
-        try (CheckedChanges.Turn turn = node.changes.checked().awaitTurn(connection.team())) {
+        try (CheckedSchemaChanges.Turn turn = node.changes.checked().awaitTurn(connection.team())) {
             MetadataView view = node.fresh.fresh();
             for (SchemaEdit edit : edits) {
                 ChangeSet change = edit.changeAt(view);
@@ -203,7 +203,7 @@ public final class SchemaEditor {
                             MetadataCommand.ApplyChangeSet.of(change, System.currentTimeMillis())));
         }
         if (!problems.isEmpty()) {
-            fail(edit, dryRun ? null : change, SchemaWire.rejected(problems).failure());
+            fail(edit, dryRun ? null : change, SchemaWireCodec.rejected(problems).failure());
             return false;
         }
         return !dryRun

@@ -20,8 +20,8 @@ import io.hadron.proto.wire.ToleratedCaller;
 import io.hadron.server.api.access.WouldRefuse;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.SchemaWire;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.SchemaWireCodec;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.SecurityWarning;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 
 /** Collects the state of security from all nodes. On virtual threads. */
 record SecureAnswers(
-        ServerConfig config, Api.Node node, Commands commands, FreshMetadata metadata) {
+        ServerConfig config, Api.Node node, ControllerCommands commands, FreshMetadata metadata) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(4);
     private static final Duration STALE = Duration.ofMinutes(1);
@@ -61,7 +61,7 @@ record SecureAnswers(
         if (access.required()
                 && commands.send(new AccessCommand.UndoRequired(access.requiredVersion()))
                         instanceof MetadataOutcome.Rejected rejected) {
-            throw SchemaWire.rejected(rejected.problems());
+            throw SchemaWireCodec.rejected(rejected.problems());
         }
         // This node may not have applied the command yet.
         return status(api, true).toBuilder().setSecured(false).build();

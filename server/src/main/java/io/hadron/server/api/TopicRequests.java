@@ -26,8 +26,8 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
-import io.hadron.server.api.batch.BatchChecks;
-import io.hadron.server.api.batch.SingleRecords;
+import io.hadron.server.api.batch.ProducerBatchChecks;
+import io.hadron.server.api.batch.SingleRecordBatches;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.topic.Published;
 import io.hadron.server.topic.Subscriber;
@@ -48,12 +48,12 @@ final class TopicRequests {
     private static final int MAX_QUESTIONS = 100_000;
 
     private final TopicRouter router;
-    private final BatchChecks checks;
+    private final ProducerBatchChecks checks;
     private final Shares subscriptions = new Shares(MAX_SUBSCRIPTIONS);
     private final Shares questions = new Shares(MAX_QUESTIONS);
     private final Supplier<MetadataView> metadata;
 
-    TopicRequests(TopicRouter router, BatchChecks checks, Supplier<MetadataView> metadata) {
+    TopicRequests(TopicRouter router, ProducerBatchChecks checks, Supplier<MetadataView> metadata) {
         this.router = router;
         this.checks = checks;
         this.metadata = metadata;
@@ -163,7 +163,8 @@ final class TopicRequests {
     private List<Published> batches(Call<TopicPublishRequest, ?> call) throws RequestFailure {
         List<String> topics = call.request().getTopicsList();
         List<ByteBuffer> payload =
-                SingleRecords.split(SingleRecords.copy(call.input().payload()), topics.size());
+                SingleRecordBatches.split(
+                        SingleRecordBatches.copy(call.input().payload()), topics.size());
         List<Published> batches = new ArrayList<>(topics.size());
         for (int i = 0; i < topics.size(); i++) {
             checkName(topics.get(i), false);
@@ -177,7 +178,8 @@ final class TopicRequests {
         checkName(header.getTopic(), false);
         Published question =
                 new Published(
-                        header.getTopic(), checked(SingleRecords.copy(call.input().payload()), 1));
+                        header.getTopic(),
+                        checked(SingleRecordBatches.copy(call.input().payload()), 1));
         // A request outlasts its connection, so the limit of a connection does not bound them.
         Team team = call.connection().team();
         if (!questions.tryTake(team, 1)) {
@@ -209,7 +211,7 @@ final class TopicRequests {
         TopicReplyRequest header = call.request();
         String error =
                 header.getError().substring(0, Math.min(header.getError().length(), MAX_ERROR));
-        ByteBuffer record = SingleRecords.copy(call.input().payload());
+        ByteBuffer record = SingleRecordBatches.copy(call.input().payload());
         Caller caller = call.caller();
         Reply<TopicDone> reply = call.reply();
         if (header.getReturned()) {

@@ -19,14 +19,14 @@ import io.hadron.server.api.access.Target;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import java.util.function.BiConsumer;
 
 /**
  * Answers the requests about transactions that need no channel. They block, so they run on virtual
  * threads.
  */
-record TransactionAnswers(PartitionLookup lookup, SystemStreamUse system) {
+record TransactionAnswers(PartitionLookup lookup, SystemStreamCreator system) {
     /** Creates the system stream unless it exists, and waits a while for its leaders. */
     TxPrepareResponse prepare() throws RequestFailure, InterruptedException {
         system.createTransactions();

@@ -19,8 +19,8 @@ import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.TxResponse;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
-import io.hadron.server.api.batch.BatchChecks;
-import io.hadron.server.api.batch.OldRecords;
+import io.hadron.server.api.batch.ProducerBatchChecks;
+import io.hadron.server.api.batch.RecordAgeCheck;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
 import java.util.ArrayList;
@@ -35,13 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionRequests {
     private final PartitionLookup lookup;
-    private final BatchChecks checks;
-    private final OldRecords oldRecords;
+    private final ProducerBatchChecks checks;
+    private final RecordAgeCheck oldRecords;
 
-    TransactionRequests(PartitionLookup lookup, BatchChecks checks) {
+    TransactionRequests(PartitionLookup lookup, ProducerBatchChecks checks) {
         this.lookup = lookup;
         this.checks = checks;
-        this.oldRecords = new OldRecords(lookup.metadata());
+        this.oldRecords = new RecordAgeCheck(lookup.metadata());
     }
 
     private static final class OpenChannel implements Channels.Source {
@@ -192,7 +192,7 @@ final class TransactionRequests {
                     ErrorCode.INVALID_BATCH,
                     "a batch must be transactional, with its transaction as the producer id");
         }
-        BatchChecks.checkKeys(bytes.bytes(), target.place(), target.spec());
+        ProducerBatchChecks.checkKeys(bytes.bytes(), target.place(), target.spec());
         oldRecords.check(target.place(), info.maxTimestampMs(), true);
         return info;
     }

@@ -4,7 +4,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
 import java.util.UUID;
@@ -27,7 +27,7 @@ public interface KafkaHost {
     MetadataView metadata();
 
     /** Tells of changes of the metadata. */
-    ServingWatch watch();
+    ServingWaiter watch();
 
     BufferPool buffers();
 

@@ -4,7 +4,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
@@ -13,7 +13,7 @@ import io.hadron.server.metrics.BrokerMetrics;
 public record LinkHost(
         ServerConfig config,
         Api api,
-        ServingWatch watch,
+        ServingWaiter watch,
         BufferPool buffers,
         BrokerMetrics metrics) {
     public NodeId self() {

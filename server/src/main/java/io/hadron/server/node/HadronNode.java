@@ -10,7 +10,7 @@ import io.hadron.server.admin.AdminPages;
 import io.hadron.server.admin.AdminServer;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.api.tier.LedTiers;
 import io.hadron.server.audit.AuditFile;
@@ -112,7 +112,7 @@ public final class HadronNode implements AutoCloseable {
         NodeStorage storage = startThreads(store);
         HostedGroups groups = prepareGroups(identity, storage);
         openTier(storage, groups, identity.self());
-        ServingWatch watch = startController(identity, store, groups);
+        ServingWaiter watch = startController(identity, store, groups);
         Api api = prepareDoor(identity, groups, watch);
         GatedHandler gate = openBrokerPort(identity, storage, groups, api);
         openKafkaPort(identity, storage.buffers(), api, watch);
@@ -197,11 +197,11 @@ public final class HadronNode implements AutoCloseable {
         }
     }
 
-    private ServingWatch startController(
+    private ServingWaiter startController(
             NodeIdentity identity, RocksStore store, HostedGroups groups)
             throws NodeStartException, InterruptedException {
         waitsFor("the cluster controller");
-        ServingWatch watch = new ServingWatch(controller::metadata);
+        ServingWaiter watch = new ServingWaiter(controller::metadata);
         NodeEvents events =
                 new NodeEvents(
                         groups.director(),
@@ -227,7 +227,7 @@ public final class HadronNode implements AutoCloseable {
         return watch;
     }
 
-    private Api prepareDoor(NodeIdentity identity, HostedGroups groups, ServingWatch watch) {
+    private Api prepareDoor(NodeIdentity identity, HostedGroups groups, ServingWaiter watch) {
         Api.Node node =
                 new Api.Node(
                         identity.self(),
@@ -266,7 +266,7 @@ public final class HadronNode implements AutoCloseable {
     }
 
     private void openKafkaPort(
-            NodeIdentity identity, PooledBuffers buffers, Api api, ServingWatch watch)
+            NodeIdentity identity, PooledBuffers buffers, Api api, ServingWaiter watch)
             throws NodeStartException {
         if (config.kafka().enabled()) {
             var host = new NodeKafkaHost(config, identity, api, watch, buffers, metrics);

@@ -5,13 +5,13 @@ import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerListener;
 import io.hadron.raft.LeaderDuty;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.cluster.ClusterMember;
 import java.util.List;
 
 /** Passes the cluster controller's events to the parts of the node. */
 record NodeEvents(
-        ReplicaDirector director, ServingWatch watch, ClusterMember member, LevelWatch level)
+        ReplicaDirector director, ServingWaiter watch, ClusterMember member, LevelWatch level)
         implements ControllerListener, LeaderDuty {
     @Override
     public void onOpened(MetadataView state) {

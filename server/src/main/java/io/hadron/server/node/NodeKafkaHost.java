@@ -4,7 +4,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.metrics.BrokerMetrics;
@@ -15,7 +15,7 @@ record NodeKafkaHost(
         ServerConfig config,
         NodeIdentity identity,
         Api api,
-        ServingWatch watch,
+        ServingWaiter watch,
         BufferPool buffers,
         BrokerMetrics metrics)
         implements KafkaHost {

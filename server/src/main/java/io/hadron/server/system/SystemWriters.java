@@ -12,7 +12,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.proto.wire.peer.SystemFlush;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.metrics.NodeFigures;
@@ -50,7 +50,7 @@ public final class SystemWriters implements AutoCloseable {
 
     private final Host host;
     private final AuditQueue queue;
-    private final SystemStreamUse use;
+    private final SystemStreamCreator use;
     private final AuditWriter auditWriter;
     private final WriterLoop audit;
     private final WriterLoop events;

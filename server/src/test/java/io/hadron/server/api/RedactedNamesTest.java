@@ -20,7 +20,7 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Redaction;
 import io.hadron.server.api.access.RolePolicy;
-import io.hadron.server.api.schema.SchemaWire;
+import io.hadron.server.api.schema.SchemaWireCodec;
 import io.hadron.server.session.RecordingFeed;
 import java.util.List;
 import java.util.Random;
@@ -46,7 +46,7 @@ class RedactedNamesTest {
 
     private Failure refusal(ProblemCode code, NamingText text) {
         return redaction.of(
-                SchemaWire.rejected(List.of(new Problem(code, Place.NONE, text, "delete it")))
+                SchemaWireCodec.rejected(List.of(new Problem(code, Place.NONE, text, "delete it")))
                         .failure());
     }
 

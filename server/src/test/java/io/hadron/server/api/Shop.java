@@ -23,7 +23,7 @@ import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlResult;
 import io.hadron.ddl.SourceFile;
 import io.hadron.raft.ClusterController;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ConfigLoader;
@@ -139,7 +139,7 @@ public final class Shop {
                 node,
                 () -> STATE,
                 new Partitions(),
-                new ServingWatch(() -> STATE),
+                new ServingWaiter(() -> STATE),
                 TrafficObserver.NONE);
     }
 

@@ -9,7 +9,7 @@ public final class NativeBuffer implements AutoCloseable {
     private static final int LARGEST_STEP = 16 << 20;
 
     private Arena arena = Arena.ofShared();
-    private ByteBuffer bytes = arena.allocate(FIRST_BYTES, DirectAccess.BLOCK).asByteBuffer();
+    private ByteBuffer bytes = arena.allocate(FIRST_BYTES, DirectIo.BLOCK).asByteBuffer();
 
     /** Valid until the next call of another method. */
     public ByteBuffer bytes() {
@@ -38,7 +38,7 @@ public final class NativeBuffer implements AutoCloseable {
 
     private void resize(int size) {
         Arena next = Arena.ofShared();
-        bytes = next.allocate(size, DirectAccess.BLOCK).asByteBuffer().put(bytes.flip());
+        bytes = next.allocate(size, DirectIo.BLOCK).asByteBuffer().put(bytes.flip());
         arena.close();
         arena = next;
     }

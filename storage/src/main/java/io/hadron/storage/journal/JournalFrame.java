@@ -1,6 +1,6 @@
 package io.hadron.storage.journal;
 
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -63,7 +63,7 @@ public record JournalFrame(
 
     /** Returns true if this frame's file was once larger than this. No crash shrinks a file. */
     public boolean provesCut(long fileBytes) {
-        return (flags & INSIDE) != 0 && fileBytes < end() + DirectAccess.BLOCK;
+        return (flags & INSIDE) != 0 && fileBytes < end() + DirectIo.BLOCK;
     }
 
     public long commit() {
@@ -80,7 +80,7 @@ public record JournalFrame(
 
     /** The size of the whole frame. */
     public long bytes() {
-        int unit = padded() ? DirectAccess.BLOCK : HEADER_BYTES;
+        int unit = padded() ? DirectIo.BLOCK : HEADER_BYTES;
         return Math.ceilDiv(HEADER_BYTES + payloads.bytes() + changes.bytes(), unit) * unit;
     }
 

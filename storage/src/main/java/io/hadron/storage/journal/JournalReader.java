@@ -1,6 +1,6 @@
 package io.hadron.storage.journal;
 
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import io.hadron.storage.files.NativeBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -127,7 +127,7 @@ public final class JournalReader implements AutoCloseable {
 
     /** Whether the rest of the file has the seal of a later commit. */
     public boolean hasLaterSeal(JournalPosition end) throws IOException {
-        for (long at = end.offset(); ; at += DirectAccess.BLOCK) {
+        for (long at = end.offset(); ; at += DirectIo.BLOCK) {
             ByteBuffer bytes = read(end.file(), at, JournalSeal.BYTES);
             JournalPosition sealed = JournalSeal.read(bytes, 0, end.salt());
             if (sealed != null && sealed.commit() > end.commit()) {

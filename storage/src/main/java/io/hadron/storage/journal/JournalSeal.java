@@ -2,7 +2,7 @@ package io.hadron.storage.journal;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -46,7 +46,7 @@ public final class JournalSeal {
 
     /** Durably seals a file that has no frame yet. */
     public static void begin(Path file, JournalPosition first) throws IOException {
-        ByteBuffer block = ByteBuffer.allocate(DirectAccess.BLOCK).put(of(first)).clear();
+        ByteBuffer block = ByteBuffer.allocate(DirectIo.BLOCK).put(of(first)).clear();
         try (FileChannel channel = FileChannel.open(file, WRITE)) {
             while (block.hasRemaining()) {
                 channel.write(block, block.position());

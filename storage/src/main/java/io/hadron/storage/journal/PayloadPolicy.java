@@ -1,7 +1,7 @@
 package io.hadron.storage.journal;
 
 import io.hadron.storage.StorageConfig;
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -38,7 +38,7 @@ public record PayloadPolicy(
         long fileBytes = Math.min(config.memory().memtables(), diskBytes(config.dir()) / DISK_PART);
         return new PayloadPolicy(
                 MIB / 2,
-                config.writeOnce() ? DirectAccess.BLOCK : Integer.MAX_VALUE,
+                config.writeOnce() ? DirectIo.BLOCK : Integer.MAX_VALUE,
                 Math.clamp(fileBytes, MIB, 64 * MIB),
                 Math.min(OPEN_FILES, config.memory().openFiles() / 4),
                 DEAD_BYTES,
@@ -64,6 +64,6 @@ public record PayloadPolicy(
      * The padding of a frame stays on the disk as long as its batches. It must be the smaller part.
      */
     public boolean isWorthThePadding(long queuedBytes) {
-        return queuedBytes >= Math.min(commitBytes, 2L * DirectAccess.BLOCK);
+        return queuedBytes >= Math.min(commitBytes, 2L * DirectIo.BLOCK);
     }
 }

@@ -1,6 +1,6 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.StorePaths;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -15,17 +15,17 @@ import java.util.stream.Stream;
  * files are links.
  */
 final class CutDatabase implements AutoCloseable {
-    private final StoreFiles files;
+    private final StorePaths files;
     private final Path folder;
 
-    CutDatabase(StoreFiles files) {
+    CutDatabase(StorePaths files) {
         this.files = files;
         // The database may be a picture itself.
         boolean nested = files.database().endsWith(".rehearsal");
         this.folder = files.dir().resolve(nested ? ".rehearsal-2" : ".rehearsal");
     }
 
-    StoreFiles endingAt(Path cut, long position) throws IOException {
+    StorePaths endingAt(Path cut, long position) throws IOException {
         close(); // a crash may have left one
         Files.createDirectory(folder);
         List<Path> logs = LogTail.files(files.database());
@@ -42,7 +42,7 @@ final class CutDatabase implements AutoCloseable {
                 Files.createSymbolicLink(picture, file.toAbsolutePath());
             }
         }
-        return new StoreFiles(files.dir(), folder);
+        return new StorePaths(files.dir(), folder);
     }
 
     private static List<Path> list(Path directory) throws IOException {

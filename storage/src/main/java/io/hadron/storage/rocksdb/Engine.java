@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.DirectAccess;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.DirectIo;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.JournalPosition;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
@@ -90,7 +90,7 @@ final class Engine implements AutoCloseable {
 
     /** Opens or creates the database, and finds its payload files. */
     static Engine open(
-            StoreFiles files, StorageConfig config, PayloadPolicy policy, Past past, Faults faults)
+            StorePaths files, StorageConfig config, PayloadPolicy policy, Past past, Faults faults)
             throws RocksDBException, IOException {
         NativeLibrary.load();
         NativeScope scope = new NativeScope();
@@ -125,7 +125,7 @@ final class Engine implements AutoCloseable {
                             files.payloads(),
                             new PayloadTable(db, families.get(0)),
                             policy,
-                            DirectAccess.wanted(config));
+                            DirectIo.wanted(config));
             return new Engine(scope, new Database(db, families, cache), payloads, pace, faults);
         } catch (RocksDBException | IOException | RuntimeException e) {
             scope.close();
@@ -138,7 +138,7 @@ final class Engine implements AutoCloseable {
      *
      * @return -1 if the database cannot be opened up to the tear
      */
-    static long lastWholeChange(StoreFiles files) {
+    static long lastWholeChange(StorePaths files) {
         try {
             return readOnly(files, Past.TORN, (db, families) -> db.getLatestSequenceNumber());
         } catch (RocksDBException | IOException e) {
@@ -153,7 +153,7 @@ final class Engine implements AutoCloseable {
      * Finds the number of the oldest file of the write-ahead log with changes that are not in
      * tables. Changes nothing.
      */
-    static long firstNeededLog(StoreFiles files) throws RocksDBException, IOException {
+    static long firstNeededLog(StorePaths files) throws RocksDBException, IOException {
         return readOnly(
                 files,
                 Past.TORN,
@@ -161,7 +161,7 @@ final class Engine implements AutoCloseable {
     }
 
     /** The files that the manifest names. Changes nothing. */
-    static List<String> liveFiles(StoreFiles files) throws RocksDBException, IOException {
+    static List<String> liveFiles(StorePaths files) throws RocksDBException, IOException {
         return readOnly(files, Past.TORN, (db, families) -> db.getLiveFiles(false).files);
     }
 
@@ -172,7 +172,7 @@ final class Engine implements AutoCloseable {
      * Recovers the database in memory, and checks its payload files and the bounds of its logs.
      * Changes nothing.
      */
-    static Rehearsed rehearse(StoreFiles files, PayloadPolicy policy, Past past)
+    static Rehearsed rehearse(StorePaths files, PayloadPolicy policy, Past past)
             throws RocksDBException, IOException {
         return inspect(
                 files,
@@ -189,7 +189,7 @@ final class Engine implements AutoCloseable {
 
     /** Opens the database for reading only, and checks its payload files. */
     static <T> T inspect(
-            StoreFiles files, PayloadPolicy policy, Past past, Inspection<T> inspection)
+            StorePaths files, PayloadPolicy policy, Past past, Inspection<T> inspection)
             throws RocksDBException, IOException {
         return readOnly(
                 files,
@@ -210,7 +210,7 @@ final class Engine implements AutoCloseable {
         T ask(RocksDB db, List<ColumnFamilyHandle> families) throws RocksDBException, IOException;
     }
 
-    private static <T> T readOnly(StoreFiles files, Past past, Question<T> question)
+    private static <T> T readOnly(StorePaths files, Past past, Question<T> question)
             throws RocksDBException, IOException {
         NativeLibrary.load();
         try (NativeScope scope = new NativeScope()) {

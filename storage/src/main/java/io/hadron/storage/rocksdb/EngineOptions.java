@@ -1,7 +1,7 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.StorageConfig;
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -46,7 +46,7 @@ final class EngineOptions {
                 .setRecycleLogFileNum(0)
                 .setMaxTotalWalSize(Math.max(2 * config.memory().memtables(), 8 * MIB))
                 .setBytesPerSync(MIB)
-                .setUseDirectIoForFlushAndCompaction(DirectAccess.wanted(config))
+                .setUseDirectIoForFlushAndCompaction(DirectIo.wanted(config))
                 .setMaxBackgroundJobs(2)
                 .setMaxOpenFiles(config.memory().openFiles())
                 // With a single writer thread, the optimizations for concurrent writers only cost

@@ -2,7 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreClosedException;
-import io.hadron.storage.files.DiskSpace;
+import io.hadron.storage.files.DiskSpaceMonitor;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.util.NavigableMap;
@@ -34,7 +34,7 @@ final class FileKeeper {
     private final PayloadPolicy policy;
     private final CommitWriter writer;
     private final PayloadReclaimer reclaimer;
-    private final DiskSpace space;
+    private final DiskSpaceMonitor space;
     private final Faults faults;
     private final Thread thread;
 
@@ -56,7 +56,12 @@ final class FileKeeper {
     private long writtenBeforePeriod;
     private long writtenInLastPeriod;
 
-    FileKeeper(Engine engine, LogTable logs, CommitWriter writer, DiskSpace space, Faults faults) {
+    FileKeeper(
+            Engine engine,
+            LogTable logs,
+            CommitWriter writer,
+            DiskSpaceMonitor space,
+            Faults faults) {
         this.engine = engine;
         this.files = engine.payloads();
         this.policy = files.policy();

@@ -1,10 +1,10 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import io.hadron.storage.journal.JournalFrame;
 import io.hadron.storage.journal.JournalPosition;
 import io.hadron.storage.journal.JournalSeal;
-import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.OpenPayloadFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class Journal implements CommitLog {
     private final boolean always;
     private final AtomicLong synced;
     private volatile JournalPosition position;
-    private volatile OutputFile file;
+    private volatile OpenPayloadFile file;
     private boolean seals;
     private long averageFrame = 4L * SMALL_FRAME;
 
@@ -64,7 +64,7 @@ final class Journal implements CommitLog {
     void beginSeals() throws IOException {
         seals = always;
         if (seals) {
-            file.finish(DirectAccess.BLOCK, JournalSeal.of(position), true);
+            file.finish(DirectIo.BLOCK, JournalSeal.of(position), true);
         }
     }
 
@@ -117,7 +117,7 @@ final class Journal implements CommitLog {
 
     private void write(JournalFrame frame, ByteBuffer changes, boolean sync) throws IOException {
         averageFrame += (frame.bytes() - averageFrame) / MEMORY;
-        long bytes = frame.bytes() + (seals ? DirectAccess.BLOCK : 0);
+        long bytes = frame.bytes() + (seals ? DirectIo.BLOCK : 0);
         // A finished file loses the blocks after its last frame.
         boolean inside = always && !frame.last() && file.bytesAhead() > frame.bytes();
         if (always && !frame.last() && averageFrame <= SMALL_FRAME && file.bytesAhead() < bytes) {
@@ -129,7 +129,7 @@ final class Journal implements CommitLog {
         }
         file.put(changes);
         file.finish(
-                always ? DirectAccess.BLOCK : JournalFrame.HEADER_BYTES,
+                always ? DirectIo.BLOCK : JournalFrame.HEADER_BYTES,
                 seals ? JournalSeal.of(frame.after()) : null,
                 sync);
         files.countWrite(frame.bytes(), sync);

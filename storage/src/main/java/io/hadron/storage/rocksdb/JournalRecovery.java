@@ -1,8 +1,8 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.files.PastStop;
-import io.hadron.storage.files.SetAside;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.PreviousShutdown;
+import io.hadron.storage.files.SetAsideFolder;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.JournalPosition;
 import io.hadron.storage.journal.JournalReader;
 import io.hadron.storage.journal.JournalSeal;
@@ -38,11 +38,11 @@ record JournalRecovery(
     private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
     static JournalRecovery rehearse(
-            StoreFiles files, PayloadPolicy payloads, PastStop stop, boolean seals)
+            StorePaths files, PayloadPolicy payloads, PreviousShutdown stop, boolean seals)
             throws IOException, RocksDBException {
         ManifestTear manifest = ManifestTear.find(files.database());
         try (CutDatabase cut = new CutDatabase(files)) {
-            StoreFiles seen =
+            StorePaths seen =
                     manifest == null ? files : cut.endingAt(manifest.file(), manifest.position());
             return Engine.inspect(
                     seen,
@@ -89,7 +89,7 @@ record JournalRecovery(
     }
 
     @Override
-    public void keep(SetAside aside) throws IOException {
+    public void keep(SetAsideFolder aside) throws IOException {
         if (manifest != null) {
             manifest.keep(aside);
         }

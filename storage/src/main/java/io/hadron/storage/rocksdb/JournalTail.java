@@ -1,14 +1,14 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.DirectAccess;
-import io.hadron.storage.files.PastStop;
+import io.hadron.storage.files.DirectIo;
+import io.hadron.storage.files.PreviousShutdown;
 import io.hadron.storage.journal.JournalFrame;
 import io.hadron.storage.journal.JournalPosition;
 import io.hadron.storage.journal.JournalReader;
-import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.JournalTailDamage;
+import io.hadron.storage.journal.OpenPayloadFile;
 import io.hadron.storage.journal.PayloadFile;
-import io.hadron.storage.journal.TailDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,11 @@ record JournalTail(JournalPosition end, @Nullable Path torn, boolean machineDied
      * @throws RocksDBException if the journal itself shows that a synced commit is lost
      */
     static JournalTail find(
-            Path dir, JournalPosition from, PastStop stop, long fullBytes, Changes.Visitor visitor)
+            Path dir,
+            JournalPosition from,
+            PreviousShutdown stop,
+            long fullBytes,
+            Changes.Visitor visitor)
             throws IOException, RocksDBException {
         try (JournalReader reader = new JournalReader(dir)) {
             JournalPosition end = from;
@@ -40,7 +44,7 @@ record JournalTail(JournalPosition end, @Nullable Path torn, boolean machineDied
                 last = commit.frame();
                 end = last.after();
             }
-            if (stop.how() == PastStop.How.CLEAN) {
+            if (stop.how() == PreviousShutdown.How.CLEAN) {
                 return new JournalTail(
                         end, null, false, false); // the witness knows the last commit
             }
@@ -65,10 +69,10 @@ record JournalTail(JournalPosition end, @Nullable Path torn, boolean machineDied
             // A witness that knows of the loss refuses the store too, and can say how much is
             // missing.
             boolean witnessed = end.commit() < stop.before().synced();
-            if ((always && size <= end.offset() - DirectAccess.BLOCK) || (shrunk && !witnessed)) {
+            if ((always && size <= end.offset() - DirectIo.BLOCK) || (shrunk && !witnessed)) {
                 throw new RocksDBException("the journal file " + file + " was cut");
             }
-            String damage = always ? new TailDamage(reader, end).find(last != null) : null;
+            String damage = always ? new JournalTailDamage(reader, end).find(last != null) : null;
             if (damage != null) {
                 throw damaged(dir, end, damage);
             }
@@ -95,9 +99,9 @@ record JournalTail(JournalPosition end, @Nullable Path torn, boolean machineDied
             boolean neverSealed =
                     killed
                             && later != null
-                            && later.bytes() > OutputFile.WRITE_BYTES
+                            && later.bytes() > OpenPayloadFile.WRITE_BYTES
                             && !laterSeal
-                            && stop.how() == PastStop.How.PROCESS_CRASH;
+                            && stop.how() == PreviousShutdown.How.PROCESS_CRASH;
             boolean unsure = stop.sealed() && !neverSealed;
             return new JournalTail(
                     end, killed && !unsure ? null : file, !killed && !interrupted, unsure);
@@ -110,10 +114,10 @@ record JournalTail(JournalPosition end, @Nullable Path torn, boolean machineDied
      */
     private static boolean isUnfinished(JournalFrame frame, long fileBytes) {
         if (fileBytes >= frame.end()) {
-            return frame.padded() && frame.bytes() > OutputFile.WRITE_BYTES;
+            return frame.padded() && frame.bytes() > OpenPayloadFile.WRITE_BYTES;
         }
-        return fileBytes % TailDamage.SECTOR == 0
-                || (fileBytes - frame.at().offset()) % OutputFile.WRITE_BYTES == 0;
+        return fileBytes % JournalTailDamage.SECTOR == 0
+                || (fileBytes - frame.at().offset()) % OpenPayloadFile.WRITE_BYTES == 0;
     }
 
     private static RocksDBException damaged(Path dir, JournalPosition at, String how) {

@@ -1,9 +1,9 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.PastStop;
-import io.hadron.storage.files.SetAside;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.PreviousShutdown;
+import io.hadron.storage.files.SetAsideFolder;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -27,9 +27,9 @@ record LogCheck(Engine.Past past, boolean machineDied, LogTail.@Nullable Gap gap
     private static final Logger log = LoggerFactory.getLogger(LogCheck.class);
 
     /** Reads the log and changes nothing. Returns null if synced changes are missing in it. */
-    static @Nullable LogCheck of(StoreFiles files, PastStop stop)
+    static @Nullable LogCheck of(StorePaths files, PreviousShutdown stop)
             throws IOException, RocksDBException {
-        if (stop.how() == PastStop.How.CLEAN) {
+        if (stop.how() == PreviousShutdown.How.CLEAN) {
             return new LogCheck(Engine.Past.WHOLE, false, null);
         }
         LogTail all = LogTail.read(files.database());
@@ -57,7 +57,7 @@ record LogCheck(Engine.Past past, boolean machineDied, LogTail.@Nullable Gap gap
     }
 
     /** Returns true if the log is torn in its unsynced part only. */
-    private static boolean mayCut(StoreFiles files, PastStop stop, LogTail tail) {
+    private static boolean mayCut(StorePaths files, PreviousShutdown stop, LogTail tail) {
         if (!tail.isTorn() || (stop.syncedEachCommit() && tail.isContinued())) {
             return false;
         }
@@ -69,7 +69,7 @@ record LogCheck(Engine.Past past, boolean machineDied, LogTail.@Nullable Gap gap
     /**
      * Finds what the opening will recover, after {@link #endAtGap}. Changes no file of the store.
      */
-    Engine.Rehearsed rehearse(StoreFiles files, PayloadPolicy payloads)
+    Engine.Rehearsed rehearse(StorePaths files, PayloadPolicy payloads)
             throws IOException, RocksDBException {
         if (gap == null) {
             return Engine.rehearse(files, payloads, past);
@@ -90,7 +90,7 @@ record LogCheck(Engine.Past past, boolean machineDied, LogTail.@Nullable Gap gap
     }
 
     /** Keeps the files of a log that has lost changes: whole batches may follow the loss. */
-    void keepLog(StoreFiles files, SetAside aside) throws IOException {
+    void keepLog(StorePaths files, SetAsideFolder aside) throws IOException {
         if (!machineDied) {
             return;
         }

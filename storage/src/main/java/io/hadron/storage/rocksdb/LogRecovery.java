@@ -1,8 +1,8 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.files.PastStop;
-import io.hadron.storage.files.SetAside;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.PreviousShutdown;
+import io.hadron.storage.files.SetAsideFolder;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -10,18 +10,18 @@ import org.rocksdb.RocksDBException;
 
 /** Recovers a store of format 1 or 2. The database replays its own write-ahead log. */
 record LogRecovery(
-        StoreFiles files,
+        StorePaths files,
         LogCheck check,
         Engine.Rehearsed rehearsed,
         @Nullable ManifestTear manifest)
         implements Recovery {
-    static LogRecovery rehearse(StoreFiles files, PayloadPolicy payloads, PastStop stop)
+    static LogRecovery rehearse(StorePaths files, PayloadPolicy payloads, PreviousShutdown stop)
             throws IOException, RocksDBException {
         ManifestEntries entries = new ManifestEntries();
         ManifestTear manifest = ManifestTear.find(files.database(), entries);
         entries.requireWhole(files.database());
         try (CutDatabase cut = new CutDatabase(files)) {
-            StoreFiles seen = files;
+            StorePaths seen = files;
             if (manifest != null) {
                 seen = cut.endingAt(manifest.file(), manifest.position());
                 ManifestTear.requireTables(Engine.liveFiles(seen), files.database());
@@ -48,7 +48,7 @@ record LogRecovery(
     }
 
     @Override
-    public void keep(SetAside aside) throws IOException {
+    public void keep(SetAsideFolder aside) throws IOException {
         if (manifest != null) {
             manifest.keep(aside);
         }

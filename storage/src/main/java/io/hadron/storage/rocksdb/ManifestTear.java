@@ -2,7 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.hadron.storage.files.SetAside;
+import io.hadron.storage.files.SetAsideFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -109,7 +109,7 @@ record ManifestTear(Path file, long position) {
         return Files.exists(database.resolve(String.format(Locale.ROOT, "%06d.log", number)));
     }
 
-    void keep(SetAside aside) throws IOException {
+    void keep(SetAsideFolder aside) throws IOException {
         LOG.warn("{} is torn, as after a power cut: it ends at byte {} now", file, position);
         aside.copy(file);
     }

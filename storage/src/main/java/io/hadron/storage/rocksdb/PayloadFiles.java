@@ -1,16 +1,16 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.DurableFile;
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import io.hadron.storage.files.NativeBuffer;
+import io.hadron.storage.journal.GradualFileDeleter;
 import io.hadron.storage.journal.JournalPosition;
-import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.OpenPayloadFile;
 import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.PayloadFileReader;
 import io.hadron.storage.journal.PayloadPointer;
 import io.hadron.storage.journal.PayloadPolicy;
-import io.hadron.storage.journal.PayloadReads;
-import io.hadron.storage.journal.SlowDeletion;
-import io.hadron.storage.journal.SpareFiles;
+import io.hadron.storage.journal.SparePayloadFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -52,13 +52,13 @@ final class PayloadFiles implements AutoCloseable {
     /** The finished files up to this number have no bytes after their end. */
     private long cutUpTo;
 
-    private volatile @Nullable OutputFile present;
+    private volatile @Nullable OpenPayloadFile present;
 
     /** The file in which a replay would begin; 0 without a journal. */
     private final AtomicLong checkpoint = new AtomicLong();
 
     private volatile LongConsumer onSealed = _ -> {};
-    private final SpareFiles spares;
+    private final SparePayloadFiles spares;
     private final boolean directWrites;
     private final LongAdder writtenBytes = new LongAdder();
     private final LongAdder syncs = new LongAdder();
@@ -68,17 +68,17 @@ final class PayloadFiles implements AutoCloseable {
 
     private final AtomicLong drops = new AtomicLong();
 
-    private final PayloadReads cached;
-    private final PayloadReads direct;
+    private final PayloadFileReader cached;
+    private final PayloadFileReader direct;
 
     private PayloadFiles(Path dir, PayloadTable table, PayloadPolicy policy, boolean direct) {
         this.dir = dir;
         this.table = table;
         this.policy = policy;
-        this.spares = new SpareFiles(dir);
+        this.spares = new SparePayloadFiles(dir);
         this.directWrites = direct;
-        this.cached = new PayloadReads(dir, false, policy.openFiles());
-        this.direct = new PayloadReads(dir, direct, policy.openFiles());
+        this.cached = new PayloadFileReader(dir, false, policy.openFiles());
+        this.direct = new PayloadFileReader(dir, direct, policy.openFiles());
     }
 
     /**
@@ -171,8 +171,8 @@ final class PayloadFiles implements AutoCloseable {
         return nextNumber++;
     }
 
-    OutputFile openForWrites(long number, NativeBuffer buffer) throws IOException {
-        OutputFile file = new OutputFile(path(number), directWrites, buffer);
+    OpenPayloadFile openForWrites(long number, NativeBuffer buffer) throws IOException {
+        OpenPayloadFile file = new OpenPayloadFile(path(number), directWrites, buffer);
         present = file;
         return file;
     }
@@ -220,9 +220,8 @@ final class PayloadFiles implements AutoCloseable {
     /** Removes the zeros and the deleted data after the end of finished files. One thread. */
     void cutTails() {
         for (PayloadFile file : sealed.tailMap(cutUpTo, false).values()) {
-            SlowDeletion.cut(
-                    path(file.number()),
-                    Math.ceilDiv(file.end(), DirectAccess.BLOCK) * DirectAccess.BLOCK);
+            GradualFileDeleter.cut(
+                    path(file.number()), Math.ceilDiv(file.end(), DirectIo.BLOCK) * DirectIo.BLOCK);
             cutUpTo = file.number();
         }
     }
@@ -240,7 +239,7 @@ final class PayloadFiles implements AutoCloseable {
         return syncs.sum();
     }
 
-    SpareFiles spares() {
+    SparePayloadFiles spares() {
         return spares;
     }
 
@@ -272,7 +271,7 @@ final class PayloadFiles implements AutoCloseable {
         sealedBytes.addAndGet(-file.end());
         Path path = path(file.number());
         boolean fits = file.end() >= policy.fileBytes() / 2 && file.end() <= 2 * policy.fileBytes();
-        if (spare && fits && SlowDeletion.hasOneName(path)) {
+        if (spare && fits && GradualFileDeleter.hasOneName(path)) {
             Path renamed =
                     Files.move(path, spares.path(file.number()), StandardCopyOption.ATOMIC_MOVE);
             // Closing waits for the reads that are under way.
@@ -281,7 +280,7 @@ final class PayloadFiles implements AutoCloseable {
             spares.add(renamed);
             return;
         }
-        try (SlowDeletion slow = hurry ? null : SlowDeletion.prepare(path)) {
+        try (GradualFileDeleter slow = hurry ? null : GradualFileDeleter.prepare(path)) {
             // The name goes first, so that no reader opens the file again.
             Files.deleteIfExists(path);
             cached.close(file);
@@ -294,7 +293,7 @@ final class PayloadFiles implements AutoCloseable {
 
     /** Copies a payload to {@code target} at its position, without moving the position. */
     void read(PayloadPointer pointer, ByteBuffer target) throws IOException {
-        OutputFile writing = present;
+        OpenPayloadFile writing = present;
         // The page cache would read ahead into the blocks that the writer is about to replace.
         boolean overwritten =
                 writing != null && writing.number() == pointer.file() && writing.bytesAhead() > 0;

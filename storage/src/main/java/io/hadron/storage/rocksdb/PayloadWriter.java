@@ -1,7 +1,7 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.files.NativeBuffer;
-import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.OpenPayloadFile;
 import io.hadron.storage.journal.PayloadFile;
 import io.hadron.storage.journal.PayloadPointer;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class PayloadWriter implements AutoCloseable {
     /** The contents of the present file, by control group. */
     private final Map<Long, PayloadRow> rows = new HashMap<>();
 
-    private @Nullable OutputFile file;
+    private @Nullable OpenPayloadFile file;
 
     /** The bytes of a commit before its first batch. */
     private int headerBytes;
@@ -59,7 +59,7 @@ final class PayloadWriter implements AutoCloseable {
      * Adds a batch to the present commit. The batch must not change until the commit is complete.
      */
     PayloadPointer append(long group, long base, long last, ByteBuffer batch) throws IOException {
-        OutputFile into = file();
+        OpenPayloadFile into = file();
         long at = placed.isEmpty() ? into.position() + headerBytes : placed.getLast().end();
         int size = batch.remaining();
         batches.add(batch);
@@ -68,12 +68,12 @@ final class PayloadWriter implements AutoCloseable {
     }
 
     /** The present file. Without a journal, it is created at its first use. */
-    OutputFile file() throws IOException {
+    OpenPayloadFile file() throws IOException {
         return file != null ? file : begin(files.create(false), 0);
     }
 
     /** Finishes the present file, and goes on in another one. */
-    OutputFile begin(long number, int headerBytes) throws IOException {
+    OpenPayloadFile begin(long number, int headerBytes) throws IOException {
         seal();
         this.headerBytes = headerBytes;
         file = files.openForWrites(number, buffer);

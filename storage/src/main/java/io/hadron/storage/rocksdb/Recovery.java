@@ -1,6 +1,6 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.files.SetAside;
+import io.hadron.storage.files.SetAsideFolder;
 import io.hadron.storage.journal.JournalPosition;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ sealed interface Recovery permits JournalRecovery, LogRecovery {
     }
 
     /** Keeps the files with changes that the recovery gives up. */
-    void keep(SetAside aside) throws IOException;
+    void keep(SetAsideFolder aside) throws IOException;
 
     /** Prepares the files for {@link Engine#open}. */
     Engine.Past prepare() throws IOException;

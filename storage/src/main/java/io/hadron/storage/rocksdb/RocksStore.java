@@ -17,11 +17,11 @@ import io.hadron.storage.StoreOpening;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
 import io.hadron.storage.files.BootId;
-import io.hadron.storage.files.DiskSpace;
+import io.hadron.storage.files.CommitWitnessFile;
+import io.hadron.storage.files.DiskSpaceMonitor;
 import io.hadron.storage.files.IdentityFile;
-import io.hadron.storage.files.StoreFiles;
 import io.hadron.storage.files.StoreLock;
-import io.hadron.storage.files.Witness;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.JournalPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +51,7 @@ public final class RocksStore implements Store {
     private final StateReader states;
     private final Reclaimer reclaimer;
     private final CommitWriter writer;
-    private final DiskSpace space;
+    private final DiskSpaceMonitor space;
     private final FileKeeper keeper;
     private final StoreTimer timer;
     private final boolean syncAlways;
@@ -59,10 +59,10 @@ public final class RocksStore implements Store {
     /** The objects that {@link StoreOpener} has opened, and that must be closed. */
     record OpenParts(
             StorageConfig config,
-            StoreFiles files,
+            StorePaths files,
             StoreIdentity identity,
             StoreLock lock,
-            Witness witness,
+            CommitWitnessFile witness,
             Engine engine,
             LogTable logs,
             @Nullable JournalPosition journal,
@@ -79,7 +79,7 @@ public final class RocksStore implements Store {
         this.states = new StateReader(engine);
         this.reclaimer = new Reclaimer(engine, logs, faults);
         this.writer = new CommitWriter(parts, reclaimer, observer, faults);
-        this.space = new DiskSpace(parts.files(), parts.config().space(), observer);
+        this.space = new DiskSpaceMonitor(parts.files(), parts.config().space(), observer);
         this.keeper = new FileKeeper(engine, logs, writer, space, faults);
         this.timer =
                 new StoreTimer(
@@ -106,12 +106,12 @@ public final class RocksStore implements Store {
 
     /** Reads the identity of the store in a directory without opening the store. */
     public static StoreIdentity identityOf(Path directory) throws IOException {
-        return IdentityFile.read(new StoreFiles(directory).identity()).identity();
+        return IdentityFile.read(new StorePaths(directory).identity()).identity();
     }
 
     /** The id of the process that uses the store: -1 = unknown, 0 = none. */
     public static long userOf(Path directory) throws IOException {
-        Path file = new StoreFiles(directory).lock();
+        Path file = new StorePaths(directory).lock();
         try (StoreLock lock = StoreLock.tryAcquire(file)) {
             return lock == null ? StoreLock.holder(file) : 0;
         }
@@ -185,7 +185,7 @@ public final class RocksStore implements Store {
 
     /** Reports that the cluster knows of the doubt, and takes care of it. */
     public void doubtRecorded() throws IOException {
-        StoreFiles.deleteDurably(parts.files().unsureMarker());
+        StorePaths.deleteDurably(parts.files().unsureMarker());
     }
 
     @Override

@@ -10,15 +10,15 @@ import io.hadron.storage.StoreIdentity;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.files.CommitWitnessFile;
 import io.hadron.storage.files.IdentityFile;
-import io.hadron.storage.files.PastStop;
-import io.hadron.storage.files.SetAside;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.PreviousShutdown;
+import io.hadron.storage.files.SetAsideFolder;
 import io.hadron.storage.files.StoreLock;
-import io.hadron.storage.files.Witness;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.JournalPosition;
 import io.hadron.storage.journal.PayloadPolicy;
-import io.hadron.storage.journal.SpareFiles;
+import io.hadron.storage.journal.SparePayloadFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ final class StoreOpener {
     private final OpenRequest request;
     private final String bootId;
     private final PayloadPolicy payloads;
-    private final StoreFiles files;
+    private final StorePaths files;
 
     StoreOpener(StorageConfig config, OpenRequest request, String bootId) {
         this(config, request, bootId, PayloadPolicy.of(config));
@@ -71,7 +71,7 @@ final class StoreOpener {
         this.config = config;
         this.request = request;
         this.bootId = bootId;
-        this.files = new StoreFiles(config.dir());
+        this.files = new StorePaths(config.dir());
     }
 
     StoreOpening open(FatalStorageHandler fatal, StoreObserver observer) {
@@ -125,7 +125,8 @@ final class StoreOpener {
         Engine engine = Engine.open(files, config, payloads, Engine.Past.NONE, faults);
         RocksStore store = null;
         try {
-            Witness witness = Witness.open(files.witness(), identity.storeId(), 0);
+            CommitWitnessFile witness =
+                    CommitWitnessFile.open(files.witness(), identity.storeId(), 0);
             witness.write(0, 0);
             DurableFile.syncFolder(files.witness());
             new IdentityFile(IdentityFile.WITHOUT_JOURNAL, identity, bootId, config.sync())
@@ -153,7 +154,7 @@ final class StoreOpener {
     private record Parts(
             StoreIdentity identity,
             StoreLock lock,
-            Witness witness,
+            CommitWitnessFile witness,
             Engine engine,
             LogTable logs,
             @Nullable JournalPosition journal,
@@ -191,12 +192,12 @@ final class StoreOpener {
         if (refused != null) {
             return refused;
         }
-        Witness.Testimony testimony = testimony(known.identity().storeId());
+        CommitWitnessFile.Testimony testimony = testimony(known.identity().storeId());
         if (testimony == null || !testimony.storeId().equals(known.identity().storeId())) {
             return new StoreOpening.Damaged(
                     "the witness file is missing, unreadable or another store's");
         }
-        PastStop stop = PastStop.of(files, known, bootId, testimony);
+        PreviousShutdown stop = PreviousShutdown.of(files, known, bootId, testimony);
         // A real opening gives up the old log, so the decision must come before it.
         Recovery recovery =
                 known.format() > IdentityFile.WITHOUT_JOURNAL
@@ -207,7 +208,7 @@ final class StoreOpener {
                                 known.format() > IdentityFile.WITHOUT_SEALS
                                         && config.sync() == SyncMode.ALWAYS)
                         : LogRecovery.rehearse(files, payloads, stop);
-        PastStop seen = stop.seenFrom(recovery.found(), recovery.machineDied());
+        PreviousShutdown seen = stop.seenFrom(recovery.found(), recovery.machineDied());
         refused = seen.missing(recovery.found());
         if (refused != null) {
             return refused;
@@ -217,7 +218,7 @@ final class StoreOpener {
             // First, because the opening removes the evidence.
             DurableFile.replace(files.unsureMarker(), new byte[0]);
         }
-        SetAside aside = new SetAside(files);
+        SetAsideFolder aside = new SetAsideFolder(files);
         recovery.keep(aside);
         if (recovery.machineDied() || seen.how() != stop.how()) {
             // Opening removes the tear, which is the proof of the crash. If this start also
@@ -237,18 +238,18 @@ final class StoreOpener {
             if (refused != null) {
                 return refused;
             }
-            boolean amnesia = stop.how() == PastStop.How.AMNESIA;
+            boolean amnesia = stop.how() == PreviousShutdown.How.AMNESIA;
             if (amnesia) {
                 stop.warnOfUnsynced(recovered);
             }
-            if (journal == null && (amnesia || stop.how() == PastStop.How.MACHINE_CRASH)) {
+            if (journal == null && (amnesia || stop.how() == PreviousShutdown.How.MACHINE_CRASH)) {
                 for (Path orphan : engine.payloads().orphans()) {
                     aside.keep(orphan);
                 }
             }
             StoreIdentity identity = amnesia ? nextIncarnation(known.identity()) : known.identity();
             int format = Math.max(known.format(), IdentityFile.WITHOUT_JOURNAL);
-            Witness witness = takeOver(identity, format, testimony.turn(), result);
+            CommitWitnessFile witness = takeOver(identity, format, testimony.turn(), result);
 
             store =
                     start(
@@ -276,24 +277,25 @@ final class StoreOpener {
      * loss. The witness is next, because it may know of changes that are lost. The mark of the
      * clean stop is removed last.
      */
-    private Witness takeOver(
+    private CommitWitnessFile takeOver(
             StoreIdentity identity, int format, long turn, Recovery.Recovered result)
             throws IOException {
         JournalPosition journal = result.journal();
         long recovered = journal == null ? result.last() : journal.commit();
 
         new IdentityFile(format, identity, bootId, config.sync()).write(files.identity());
-        Witness witness = Witness.open(files.witness(), identity.storeId(), turn);
+        CommitWitnessFile witness =
+                CommitWitnessFile.open(files.witness(), identity.storeId(), turn);
         // Recovery has written all changes to tables and synced them.
         witness.write(recovered, recovered);
-        StoreFiles.deleteDurably(files.cleanMarker());
+        StorePaths.deleteDurably(files.cleanMarker());
         return witness;
     }
 
     /** The content of the witness file. If that is lost, the mark of the clean stop replaces it. */
-    private Witness.@Nullable Testimony testimony(UUID storeId) throws IOException {
-        Witness.Testimony said =
-                Files.exists(files.witness()) ? Witness.read(files.witness()) : null;
+    private CommitWitnessFile.@Nullable Testimony testimony(UUID storeId) throws IOException {
+        CommitWitnessFile.Testimony said =
+                Files.exists(files.witness()) ? CommitWitnessFile.read(files.witness()) : null;
         if (said != null || !Files.exists(files.cleanMarker())) {
             return said;
         }
@@ -304,7 +306,7 @@ final class StoreOpener {
         log.warn(
                 "the witness file is missing or unreadable; the mark of the clean stop replaces it");
         long change = Long.parseLong(last);
-        return new Witness.Testimony(storeId, change, change, 0, true);
+        return new CommitWitnessFile.Testimony(storeId, change, change, 0, true);
     }
 
     /**
@@ -312,9 +314,9 @@ final class StoreOpener {
      * as much data as the memtables held.
      */
     private void makeRoomForRecovery() throws IOException {
-        new SpareFiles(files.payloads()).deleteOld();
+        new SparePayloadFiles(files.payloads()).deleteOld();
         if (Files.getFileStore(config.dir()).getUsableSpace() < config.space().fullBelow()) {
-            StoreFiles.deleteDurably(files.ballast());
+            StorePaths.deleteDurably(files.ballast());
         }
     }
 
@@ -357,7 +359,7 @@ final class StoreOpener {
                 identity.incarnation() + 1);
     }
 
-    private static StoreOpening opened(PastStop.How stop, RocksStore store) {
+    private static StoreOpening opened(PreviousShutdown.How stop, RocksStore store) {
         return switch (stop) {
             case CLEAN -> new StoreOpening.Clean(store);
             case PROCESS_CRASH -> new StoreOpening.ProcessCrash(store);
@@ -388,7 +390,7 @@ final class StoreOpener {
     static void close(RocksStore.OpenParts parts, Faults faults) {
         long sequence = -1;
         try (StoreLock lock = parts.lock();
-                Witness witness = parts.witness()) {
+                CommitWitnessFile witness = parts.witness()) {
             try (Engine engine = parts.engine()) {
                 if (faults.first() == null) {
                     sequence = engine.settle();

@@ -3,7 +3,7 @@ package io.hadron.storage.rocksdb;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.DiskSpace;
+import io.hadron.storage.files.DiskSpaceMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -31,7 +31,7 @@ final class StoreTimer {
     private final Engine engine;
     private final CommitWriter writer;
     private final FileKeeper keeper;
-    private final DiskSpace space;
+    private final DiskSpaceMonitor space;
     private final StorageConfig config;
     private final StoreObserver observer;
     private final Faults faults;
@@ -46,7 +46,7 @@ final class StoreTimer {
     private final LongAdder syncNanos = new LongAdder();
 
     /** The objects that the timer uses. */
-    record Watched(Engine engine, CommitWriter writer, FileKeeper keeper, DiskSpace space) {}
+    record Watched(Engine engine, CommitWriter writer, FileKeeper keeper, DiskSpaceMonitor space) {}
 
     StoreTimer(Watched watched, StorageConfig config, StoreObserver observer, Faults faults) {
         this.engine = watched.engine();

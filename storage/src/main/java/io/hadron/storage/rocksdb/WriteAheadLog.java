@@ -1,8 +1,8 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import io.hadron.storage.journal.JournalPosition;
-import io.hadron.storage.journal.OutputFile;
+import io.hadron.storage.journal.OpenPayloadFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,12 +37,12 @@ final class WriteAheadLog implements CommitLog {
     @Override
     public void commit(Changes changes) throws RocksDBException, IOException {
         if (!payloads.batches().isEmpty()) {
-            OutputFile file = payloads.file();
+            OpenPayloadFile file = payloads.file();
             long from = file.position();
             for (ByteBuffer payload : payloads.batches()) {
                 file.put(payload);
             }
-            file.finish(DirectAccess.BLOCK, true);
+            file.finish(DirectIo.BLOCK, true);
             engine.payloads().countWrite(file.position() - from, true);
         }
         if (changes.size() > 0) {

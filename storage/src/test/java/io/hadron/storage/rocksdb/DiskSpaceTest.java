@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.storage.StorageSpace;
 import io.hadron.storage.StoreObserver;
-import io.hadron.storage.files.DiskSpace;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.DiskSpaceMonitor;
+import io.hadron.storage.files.StorePaths;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiskSpaceTest {
     @Test
     void theReserveFollowsItsSettingInBothDirections(@TempDir Path dir) throws Exception {
-        StoreFiles files = new StoreFiles(dir);
+        StorePaths files = new StorePaths(dir);
         for (long reserve : new long[] {8_000, 3_000, 5_000, 0}) {
-            new DiskSpace(
+            new DiskSpaceMonitor(
                             files,
                             new StorageSpace(reserve, 0, 0, Duration.ofSeconds(1)),
                             StoreObserver.NONE)
@@ -35,10 +35,10 @@ class DiskSpaceTest {
     void theReserveCannotBeCompressedEvenIfItHadZeros(int zeros, @TempDir Path dir)
             throws Exception {
         int reserve = 1 << 20;
-        StoreFiles files = new StoreFiles(dir);
+        StorePaths files = new StorePaths(dir);
         Files.write(files.ballast(), new byte[zeros]);
         var limits = new StorageSpace(reserve, 0, 0, Duration.ofSeconds(1));
-        new DiskSpace(files, limits, StoreObserver.NONE).poll();
+        new DiskSpaceMonitor(files, limits, StoreObserver.NONE).poll();
         var compressed = new ByteArrayOutputStream();
         try (var out = new DeflaterOutputStream(compressed)) {
             Files.copy(files.ballast(), out);

@@ -6,7 +6,7 @@ import io.hadron.storage.Batches;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +75,7 @@ class GivenBackTest {
     }
 
     private long used() {
-        return new StoreFiles(fixture.config.dir()).usedBytes();
+        return new StorePaths(fixture.config.dir()).usedBytes();
     }
 
     private void awaitUsed(long atMost) {

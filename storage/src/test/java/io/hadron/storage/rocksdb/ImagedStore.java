@@ -7,7 +7,7 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
 import io.hadron.storage.files.IdentityFile;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,11 +84,11 @@ public final class ImagedStore {
 
     /** Whether builds without the journal refuse this store. */
     public boolean hasJournal() throws IOException {
-        return IdentityFile.read(new StoreFiles(dir()).identity()).format() > 2;
+        return IdentityFile.read(new StorePaths(dir()).identity()).format() > 2;
     }
 
     public boolean hasSeals() throws IOException {
-        return IdentityFile.read(new StoreFiles(dir()).identity()).format()
+        return IdentityFile.read(new StorePaths(dir()).identity()).format()
                 > IdentityFile.WITHOUT_SEALS;
     }
 

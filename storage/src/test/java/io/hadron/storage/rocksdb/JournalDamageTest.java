@@ -7,12 +7,12 @@ import io.hadron.storage.Store;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.DirectAccess;
+import io.hadron.storage.files.DirectIo;
 import io.hadron.storage.journal.JournalFrame;
 import io.hadron.storage.journal.JournalPosition;
+import io.hadron.storage.journal.JournalTailDamage;
 import io.hadron.storage.journal.PayloadPolicy;
-import io.hadron.storage.journal.SpareFiles;
-import io.hadron.storage.journal.TailDamage;
+import io.hadron.storage.journal.SparePayloadFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ import org.rocksdb.RocksDB;
  * Tears and damage that are too recent for the witness, so only the journal can tell them apart.
  */
 class JournalDamageTest {
-    private static final int FRAME = 2 * DirectAccess.BLOCK;
+    private static final int FRAME = 2 * DirectIo.BLOCK;
     private static final int IN_FILE = 10;
     private static final int IN_BATCH = 1_000;
     private static final int IN_CHANGES = 5_150;
@@ -140,14 +140,14 @@ class JournalDamageTest {
         byte[] value = new byte[2_000];
         value[600] = 1;
         Fixture killed = killedAfterState(value);
-        fillSector(killed.liveLog(), FRAME + TailDamage.SECTOR, 0);
+        fillSector(killed.liveLog(), FRAME + JournalTailDamage.SECTOR, 0);
         opensWith(killed, 1, 0);
         assertThat(killed.config.dir().resolve("set-aside")).exists();
     }
 
     private static void fillSector(Path file, int at, int value) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
-        Arrays.fill(bytes, at, at + TailDamage.SECTOR, (byte) value);
+        Arrays.fill(bytes, at, at + JournalTailDamage.SECTOR, (byte) value);
         Files.write(file, bytes);
     }
 
@@ -164,7 +164,7 @@ class JournalDamageTest {
     void anEarlierFrameInThePlaceOfTheLastOneIsDamage() throws Exception {
         Fixture killed = killed(5, _ -> {});
         byte[] bytes = Files.readAllBytes(killed.liveLog());
-        System.arraycopy(bytes, FRAME, bytes, 4 * FRAME, TailDamage.SECTOR);
+        System.arraycopy(bytes, FRAME, bytes, 4 * FRAME, JournalTailDamage.SECTOR);
         Files.write(killed.liveLog(), bytes);
         isRefused(killed, "belongs at byte " + FRAME);
     }
@@ -204,7 +204,7 @@ class JournalDamageTest {
             killed = fixture.killedCopy(dir.resolve("killed"));
             Files.write(killed.config.dir().resolve("witness"), witness);
         }
-        int length = (commits - 1) * DirectAccess.BLOCK + keptOfLastFrame;
+        int length = (commits - 1) * DirectIo.BLOCK + keptOfLastFrame;
         Files.write(killed.liveLog(), Arrays.copyOf(Files.readAllBytes(killed.liveLog()), length));
         isRefused(killed, "was cut");
     }
@@ -229,7 +229,7 @@ class JournalDamageTest {
                 killed(
                         IN_FILE - 1,
                         store -> {
-                            SpareFiles spares = store.engine().payloads().spares();
+                            SparePayloadFiles spares = store.engine().payloads().spares();
                             spares.add(Files.write(spares.path(0), old));
                             new Fixture(dir).append(store, 1, 2, 5_000);
                         });

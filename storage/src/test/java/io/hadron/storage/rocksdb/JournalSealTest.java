@@ -2,8 +2,8 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.storage.files.DirectAccess;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.DirectIo;
+import io.hadron.storage.files.StorePaths;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -28,10 +28,10 @@ class JournalSealTest {
     private Fixture killedAfterThreeCommits(int bytes) throws Exception {
         try (RocksStore store = fixture.create()) {
             store.useSealedJournal().join();
-            byte[] witness = Files.readAllBytes(new StoreFiles(fixture.config.dir()).witness());
+            byte[] witness = Files.readAllBytes(new StorePaths(fixture.config.dir()).witness());
             fixture.append(store, 1, 3, bytes);
             Fixture killed = fixture.killedCopy(dir.resolve("killed"));
-            Files.write(new StoreFiles(killed.config.dir()).witness(), witness);
+            Files.write(new StorePaths(killed.config.dir()).witness(), witness);
             return killed;
         }
     }
@@ -39,7 +39,7 @@ class JournalSealTest {
     private static void zeroBlock(Fixture files, long at) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(files.liveLog().toFile(), "rw")) {
             file.seek(at);
-            file.write(new byte[DirectAccess.BLOCK]);
+            file.write(new byte[DirectIo.BLOCK]);
         }
     }
 
@@ -56,7 +56,7 @@ class JournalSealTest {
     void aZeroedBlockOfTheLastCommitIsNoticed(int bytes, int block) throws Exception {
         Fixture killed = killedAfterThreeCommits(bytes);
         long last = io.hadron.fixtures.disk.JournalFrame.newest(killed.config.dir()).getLast().at();
-        zeroBlock(killed, last + (long) block * DirectAccess.BLOCK);
+        zeroBlock(killed, last + (long) block * DirectIo.BLOCK);
         try (RocksStore store = Fixture.store(killed.reopen())) {
             assertThat(store.bounds(1).end()).isEqualTo(2);
             assertThat(store.isUnsure()).isTrue();
@@ -91,6 +91,6 @@ class JournalSealTest {
                         io.hadron.fixtures.disk.JournalFrame.newest(fixture.config.dir())
                                 .getLast()
                                 .end())
-                .isEqualTo(3L * DirectAccess.BLOCK);
+                .isEqualTo(3L * DirectIo.BLOCK);
     }
 }

@@ -9,8 +9,8 @@ import io.hadron.storage.Store;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.DirectAccess;
-import io.hadron.storage.files.StoreFiles;
+import io.hadron.storage.files.DirectIo;
+import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -73,7 +73,7 @@ class JournalTest {
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, 100, 17_000);
         }
-        assertThat(new StoreFiles(fixture.config.dir()).usedBytes() / 1_700_000.0)
+        assertThat(new StorePaths(fixture.config.dir()).usedBytes() / 1_700_000.0)
                 .isBetween(least, most);
     }
 
@@ -222,7 +222,7 @@ class JournalTest {
         fixture.create().close();
         // The probe cannot open a folder, as on a file system that refuses the flag.
         Files.createDirectories(folder.resolve("direct-io.probe/kept"));
-        assertThat(DirectAccess.wanted(fixture.config)).isFalse();
+        assertThat(DirectIo.wanted(fixture.config)).isFalse();
         withoutPeriods(FILE_BYTES);
         Fixture killed;
         try (RocksStore store = Fixture.store(fixture.reopen())) {

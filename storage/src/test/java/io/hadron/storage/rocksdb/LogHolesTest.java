@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.Witness;
+import io.hadron.storage.files.CommitWitnessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -45,9 +45,9 @@ class LogHolesTest {
             killed = fixture.killedCopy(dir.resolve("killed"));
         }
         Path witness = killed.config.dir().resolve("witness");
-        var id = Witness.read(witness).storeId();
+        var id = CommitWitnessFile.read(witness).storeId();
         Files.delete(witness);
-        try (Witness late = Witness.open(witness, id, 0)) {
+        try (CommitWitnessFile late = CommitWitnessFile.open(witness, id, 0)) {
             late.write(known, known);
         }
 

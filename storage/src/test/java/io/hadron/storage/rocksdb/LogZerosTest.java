@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.Witness;
+import io.hadron.storage.files.CommitWitnessFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -244,7 +244,8 @@ class LogZerosTest {
     private static void witness(Fixture copy, Store store, long change) throws IOException {
         Path file = copy.config.dir().resolve("witness");
         Files.delete(file);
-        try (Witness witness = Witness.open(file, store.identity().storeId(), 0)) {
+        try (CommitWitnessFile witness =
+                CommitWitnessFile.open(file, store.identity().storeId(), 0)) {
             witness.write(change, change);
         }
     }

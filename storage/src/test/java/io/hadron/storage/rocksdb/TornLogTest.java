@@ -8,7 +8,7 @@ import io.hadron.storage.Store;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.Witness;
+import io.hadron.storage.files.CommitWitnessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,10 +38,10 @@ class TornLogTest {
             killed = fixture.killedCopy(dir.resolve("killed"));
         }
         Path witness = killed.config.dir().resolve("witness");
-        Witness.Testimony said = Witness.read(witness);
+        CommitWitnessFile.Testimony said = CommitWitnessFile.read(witness);
         assertThat(said).isNotNull();
         Files.delete(witness);
-        try (Witness late = Witness.open(witness, said.storeId(), 0)) {
+        try (CommitWitnessFile late = CommitWitnessFile.open(witness, said.storeId(), 0)) {
             late.write(known, known);
         }
         if (!ordered) {

@@ -9,7 +9,7 @@ import io.hadron.kafka.fixture.LogLines;
 import io.hadron.kafka.fixture.RawClient;
 import io.hadron.kafka.fixture.TestCluster;
 import io.hadron.server.api.Api;
-import io.hadron.server.api.calls.ServingWatch;
+import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.kafka.KafkaHost;
@@ -75,7 +75,7 @@ final class ScriptedPort implements AutoCloseable {
     private record Host(
             ServerConfig config,
             Api api,
-            ServingWatch watch,
+            ServingWaiter watch,
             BufferPool buffers,
             BrokerMetrics metrics)
             implements KafkaHost {

@@ -35,7 +35,7 @@ import io.hadron.server.api.NodeParts;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -253,6 +253,6 @@ record BackupAnswers(NodeParts parts) {
     }
 
     private static void requireLevel(MetadataView view) throws RequestFailure {
-        SystemStreamUse.requireLevel(view, "backups", FeatureLevel.MIRRORS);
+        SystemStreamCreator.requireLevel(view, "backups", FeatureLevel.MIRRORS);
     }
 }

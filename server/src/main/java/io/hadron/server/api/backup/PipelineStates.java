@@ -35,7 +35,7 @@ import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -194,7 +194,7 @@ public final class PipelineStates {
 
     private void admit(int entries) throws RequestFailure, InterruptedException {
         if (lookup.metadata().get().featureLevel() < FeatureLevel.SURVIVAL) {
-            SystemStreamUse.requireLevel(
+            SystemStreamCreator.requireLevel(
                     fresh.fresh(), "copies of instances", FeatureLevel.SURVIVAL);
         }
         if (entries > MOST_ENTRIES) {

@@ -65,8 +65,8 @@ public final class GroupAnswers {
     private final Supplier<MetadataView> metadata;
     private final FreshMetadata fresh;
     private final Partitions partitions;
-    private final GroupRound.Rounds rounds;
-    private final Backlogs backlogs;
+    private final GroupPartitionAnswers.Rounds rounds;
+    private final BacklogCollector backlogs;
 
     public GroupAnswers(
             NodeId self,
@@ -78,11 +78,11 @@ public final class GroupAnswers {
         this.fresh = fresh;
         this.metadata = metadata;
         this.partitions = partitions;
-        this.rounds = new GroupRound.Rounds(self, metadata, partitions);
-        this.backlogs = new Backlogs(self, metadata, partitions, cluster);
+        this.rounds = new GroupPartitionAnswers.Rounds(self, metadata, partitions);
+        this.backlogs = new BacklogCollector(self, metadata, partitions, cluster);
     }
 
-    public Backlogs backlogs() {
+    public BacklogCollector backlogs() {
         return backlogs;
     }
 
@@ -337,7 +337,7 @@ public final class GroupAnswers {
             BiConsumer<ConsumerController, Reply<Boolean>> action)
             throws RequestFailure, InterruptedException {
         AtomicBoolean begun = new AtomicBoolean();
-        GroupRound<Boolean> done =
+        GroupPartitionAnswers<Boolean> done =
                 rounds.onEach(
                         group,
                         onlyPartition,
@@ -363,8 +363,8 @@ public final class GroupAnswers {
     private io.hadron.proto.wire.GroupInfo info(
             GroupInfo group, Map<Integer, Failure> without, long patienceMs)
             throws RequestFailure, InterruptedException {
-        GroupRound<GroupPartition> figures = rounds.figures(group, -1, patienceMs);
-        return GroupWire.info(
+        GroupPartitionAnswers<GroupPartition> figures = rounds.figures(group, -1, patienceMs);
+        return GroupWireCodec.info(
                 group, metadata.get().stream(group.streamId()), figures.without(without));
     }
 

@@ -13,17 +13,17 @@ import io.hadron.proto.wire.PromoteResponse;
 import io.hadron.proto.wire.PromotedMirror;
 import io.hadron.server.api.AuditSubject;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.calls.ServingWatch;
-import io.hadron.server.api.schema.Commands;
+import io.hadron.server.api.calls.ServingWaiter;
+import io.hadron.server.api.schema.ControllerCommands;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Promotes mirrors. The caller has compared them with their source. */
 final class PromotionAnswers {
-    private final Commands commands;
-    private final ServingWatch serving;
+    private final ControllerCommands commands;
+    private final ServingWaiter serving;
 
-    PromotionAnswers(Commands commands, ServingWatch serving) {
+    PromotionAnswers(ControllerCommands commands, ServingWaiter serving) {
         this.commands = commands;
         this.serving = serving;
     }

@@ -18,7 +18,7 @@ import io.hadron.proto.wire.JoinBody;
 import io.hadron.proto.wire.JoinRequest;
 import io.hadron.proto.wire.JoinResponse;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.Commands;
+import io.hadron.server.api.schema.ControllerCommands;
 import io.hadron.server.cluster.JoinProofs;
 import io.hadron.server.cluster.Membership;
 import io.hadron.server.cluster.SecurityFit;
@@ -36,13 +36,13 @@ final class JoinAnswers {
     private static final int MAX_BODY_BYTES = 16 << 10;
 
     private final Supplier<MetadataView> metadata;
-    private final Commands commands;
+    private final ControllerCommands commands;
     private final Membership membership;
     private final SecurityMode mode;
 
     JoinAnswers(
             Supplier<MetadataView> metadata,
-            Commands commands,
+            ControllerCommands commands,
             Membership membership,
             SecurityMode mode) {
         this.mode = mode;

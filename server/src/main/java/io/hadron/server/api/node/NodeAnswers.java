@@ -37,8 +37,8 @@ import io.hadron.server.api.Api;
 import io.hadron.server.api.StatusAnswers;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.SchemaWire;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.SchemaWireCodec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -61,11 +61,15 @@ final class NodeAnswers {
     private static final int MAX_MAINTENANCE_DAYS = 30;
 
     private final Api.Node node;
-    private final Commands commands;
+    private final ControllerCommands commands;
     private final FreshMetadata metadata;
     private final StatusAnswers status;
 
-    NodeAnswers(Api.Node node, Commands commands, FreshMetadata metadata, StatusAnswers status) {
+    NodeAnswers(
+            Api.Node node,
+            ControllerCommands commands,
+            FreshMetadata metadata,
+            StatusAnswers status) {
         this.node = node;
         this.commands = commands;
         this.metadata = metadata;
@@ -124,7 +128,7 @@ final class NodeAnswers {
                 new HealCommand.Announce(
                         durationMs == 0 ? 0 : nowMs + durationMs, request.getReason(), nowMs);
         if (commands.send(announce) instanceof MetadataOutcome.Rejected rejected) {
-            throw SchemaWire.rejected(rejected.problems());
+            throw SchemaWireCodec.rejected(rejected.problems());
         }
         boolean _ = metadata.catchUp();
         return MaintenanceResponse.newBuilder().setUntilMs(nowMs + durationMs).build();
@@ -157,7 +161,7 @@ final class NodeAnswers {
             throws RequestFailure, InterruptedException {
         MetadataOutcome outcome = commands.send(command);
         if (outcome instanceof MetadataOutcome.Rejected rejected) {
-            throw SchemaWire.rejected(rejected.problems());
+            throw SchemaWireCodec.rejected(rejected.problems());
         }
         return status.one(metadata.fresh(), id);
     }
@@ -197,7 +201,7 @@ final class NodeAnswers {
                         new MetadataCommand.RemoveNode(
                                 id, request.getAcceptLoss(), "", System.currentTimeMillis()));
         if (outcome instanceof MetadataOutcome.Rejected rejected) {
-            throw stays(id, SchemaWire.rejected(rejected.problems()));
+            throw stays(id, SchemaWireCodec.rejected(rejected.problems()));
         }
         leaveController(id);
         // The removal stands: a dead node must be able to go, whatever room there is.
@@ -223,7 +227,7 @@ final class NodeAnswers {
                                 MetadataCommand.ApplyChangeSet.of(
                                         fewer, System.currentTimeMillis()))
                         instanceof MetadataOutcome.Rejected rejected) {
-            throw SchemaWire.rejected(rejected.problems());
+            throw SchemaWireCodec.rejected(rejected.problems());
         }
         long deadline = System.nanoTime() + LEAVE_NANOS;
         MetadataView now = metadata.fresh();
@@ -324,7 +328,7 @@ final class NodeAnswers {
                                 request.getReason(),
                                 System.currentTimeMillis()));
         if (outcome instanceof MetadataOutcome.Rejected rejected) {
-            throw SchemaWire.rejected(rejected.problems());
+            throw SchemaWireCodec.rejected(rejected.problems());
         }
         if (!(outcome instanceof MetadataOutcome.RecoveryForced forced)) {
             throw new IllegalStateException("a recovery was answered with " + outcome);

@@ -32,7 +32,7 @@ import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.Commands;
+import io.hadron.server.api.schema.ControllerCommands;
 import io.hadron.server.audit.Orders;
 import io.hadron.server.config.ServerConfig;
 import java.util.TreeMap;
@@ -117,7 +117,7 @@ public final class NodeOperations {
     private final Supplier<MetadataView> metadata;
     private final FreshMetadata fresh;
     private final StatusAnswers status;
-    private final DiskRoom room;
+    private final FreeDiskBytes room;
     private final NodeAnswers nodes;
     private final RebalanceAnswers rebalance;
     private final UpgradeAnswers upgrades;
@@ -126,11 +126,11 @@ public final class NodeOperations {
     private NodeOperations(NodeParts parts) {
         ServerConfig config = parts.config();
         Api.Node node = parts.node();
-        Commands commands = parts.commands();
+        ControllerCommands commands = parts.commands();
         metadata = parts.metadata();
         fresh = parts.fresh();
         status = new StatusAnswers(node);
-        room = new DiskRoom(config.node().data(), config.storage().fullBelow().bytes());
+        room = new FreeDiskBytes(config.node().data(), config.storage().fullBelow().bytes());
         nodes = new NodeAnswers(node, commands, fresh, status);
         rebalance = new RebalanceAnswers(commands, fresh, node.cluster());
         upgrades = new UpgradeAnswers(commands, fresh);
@@ -145,7 +145,7 @@ public final class NodeOperations {
     }
 
     private AuditResponse audit(AuditRequest request) throws RequestFailure, InterruptedException {
-        return AuditAnswer.of(fresh.fresh().audit(), request.getLimit());
+        return LossAuditAnswer.of(fresh.fresh().audit(), request.getLimit());
     }
 
     private static AuditSubject node(String id, String detail) {

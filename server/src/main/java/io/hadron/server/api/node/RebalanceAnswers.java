@@ -6,7 +6,7 @@ import io.hadron.core.cluster.placement.Rebalancer;
 import io.hadron.proto.wire.RebalanceResponse;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.Commands;
+import io.hadron.server.api.schema.ControllerCommands;
 import io.hadron.server.cluster.ClusterSight;
 
 /**
@@ -17,11 +17,11 @@ final class RebalanceAnswers {
     private static final Rebalancer.Limits LIMITS =
             new Rebalancer.Limits(Rebalancer.Limits.COPIES, 200, true, true);
 
-    private final Commands commands;
+    private final ControllerCommands commands;
     private final FreshMetadata metadata;
     private final ClusterSight cluster;
 
-    RebalanceAnswers(Commands commands, FreshMetadata metadata, ClusterSight cluster) {
+    RebalanceAnswers(ControllerCommands commands, FreshMetadata metadata, ClusterSight cluster) {
         this.commands = commands;
         this.metadata = metadata;
         this.cluster = cluster;

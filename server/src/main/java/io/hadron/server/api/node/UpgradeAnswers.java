@@ -12,15 +12,15 @@ import io.hadron.proto.wire.UpgradeRequest;
 import io.hadron.proto.wire.UpgradeResponse;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.SchemaWire;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.SchemaWireCodec;
 
 /** Raises the cluster's feature level. On virtual threads. */
 final class UpgradeAnswers {
-    private final Commands commands;
+    private final ControllerCommands commands;
     private final FreshMetadata metadata;
 
-    UpgradeAnswers(Commands commands, FreshMetadata metadata) {
+    UpgradeAnswers(ControllerCommands commands, FreshMetadata metadata) {
         this.commands = commands;
         this.metadata = metadata;
     }
@@ -69,7 +69,7 @@ final class UpgradeAnswers {
         switch (outcome) {
             case MetadataOutcome.LevelRaised _ -> {}
             case MetadataOutcome.Rejected rejected ->
-                    throw SchemaWire.rejected(rejected.problems());
+                    throw SchemaWireCodec.rejected(rejected.problems());
             default -> throw new RequestFailure(ErrorCode.INTERNAL, "answered with " + outcome);
         }
     }

@@ -17,7 +17,7 @@ import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
 import io.hadron.server.api.kafkagroup.KafkaGroupNodes;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,10 +43,11 @@ final class KafkaCopyRound {
 
     private final Supplier<MetadataView> metadata;
     private final KafkaGroupNodes nodes;
-    private final SystemStreamUse system;
+    private final SystemStreamCreator system;
     private final List<Offset> offsets = new ArrayList<>();
 
-    KafkaCopyRound(Supplier<MetadataView> metadata, KafkaGroupNodes nodes, SystemStreamUse system) {
+    KafkaCopyRound(
+            Supplier<MetadataView> metadata, KafkaGroupNodes nodes, SystemStreamCreator system) {
         this.metadata = metadata;
         this.nodes = nodes;
         this.system = system;

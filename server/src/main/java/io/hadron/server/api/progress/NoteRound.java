@@ -7,8 +7,8 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +27,10 @@ final class NoteRound {
             CompletableFuture<Optional<MirrorCommand.Note>> note,
             CompletableFuture<ProgressInstalled> result) {}
 
-    private final Commands commands;
+    private final ControllerCommands commands;
     private final List<Install> installs = new ArrayList<>();
 
-    NoteRound(Commands commands) {
+    NoteRound(ControllerCommands commands) {
         this.commands = commands;
     }
 
@@ -38,7 +38,7 @@ final class NoteRound {
     CompletableFuture<ProgressInstalled> add(
             StreamController partition, Consumer<Reply<Optional<MirrorCommand.Note>>> install)
             throws RequestFailure {
-        SystemStreamUse.requireLevel(
+        SystemStreamCreator.requireLevel(
                 partition.metadata(), "copies of schedules and sources", FeatureLevel.SURVIVAL);
         installs.add(
                 new Install(ShardCalls.ask(partition.shard(), install), new CompletableFuture<>()));

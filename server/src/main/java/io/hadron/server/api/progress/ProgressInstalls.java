@@ -15,8 +15,8 @@ import io.hadron.server.api.calls.PartitionLookup;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
 import io.hadron.server.api.kafkagroup.KafkaGroupNodes;
-import io.hadron.server.api.schema.Commands;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.ControllerCommands;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -31,14 +31,14 @@ public final class ProgressInstalls {
 
     private final PartitionLookup lookup;
     private final KafkaGroupNodes kafka;
-    private final SystemStreamUse system;
-    private final Commands commands;
+    private final SystemStreamCreator system;
+    private final ControllerCommands commands;
 
     ProgressInstalls(
             PartitionLookup lookup,
             KafkaGroupNodes kafka,
-            SystemStreamUse system,
-            Commands commands) {
+            SystemStreamCreator system,
+            ControllerCommands commands) {
         this.lookup = lookup;
         this.kafka = kafka;
         this.system = system;
@@ -51,7 +51,7 @@ public final class ProgressInstalls {
 
     ProgressInstallResponse restore(ProgressInstallRequest request)
             throws RequestFailure, InterruptedException {
-        SystemStreamUse.requireLevel(lookup.metadata().get(), "restores", FeatureLevel.MIRRORS);
+        SystemStreamCreator.requireLevel(lookup.metadata().get(), "restores", FeatureLevel.MIRRORS);
         if (request.getInstallsCount() > MAX_ENTRIES) {
             throw new RequestFailure(
                     ErrorCode.LIMIT_EXCEEDED,

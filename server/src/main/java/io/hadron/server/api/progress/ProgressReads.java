@@ -35,7 +35,7 @@ import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
 import io.hadron.server.api.kafkagroup.KafkaGroupDesk;
 import io.hadron.server.api.kafkagroup.KafkaGroupNodes;
-import io.hadron.server.api.schema.SystemStreamUse;
+import io.hadron.server.api.schema.SystemStreamCreator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ record ProgressReads(PartitionLookup lookup, FreshMetadata fresh, KafkaGroupNode
     ProgressFindResponse find(ProgressFindRequest request, Guard guard)
             throws RequestFailure, InterruptedException {
         MetadataView view = fresh.fresh();
-        SystemStreamUse.requireLevel(view, "links and backups", FeatureLevel.MIRRORS);
+        SystemStreamCreator.requireLevel(view, "links and backups", FeatureLevel.MIRRORS);
         ProgressFindResponse.Builder found =
                 ProgressFindResponse.newBuilder()
                         .setSchemaVersion(view.schemaVersion())

@@ -1,0 +1,80 @@
+package io.hadron.server.api.schema;
+
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.planner.OwnedObjects;
+import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Owned;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.proto.ErrorCode;
+import io.hadron.server.api.calls.FreshMetadata;
+import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.calls.ServingWaiter;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Creates the stream of the workers' reports when a client first asks for its leaders. Blocks. */
+final class ReportStreamCreator {
+    private static final String SUFFIX = "/" + Owned.REPORTS;
+
+    private final Supplier<MetadataView> metadata;
+    private final FreshMetadata fresh;
+    private final ControllerCommands commands;
+    private final ServingWaiter serving;
+
+    ReportStreamCreator(
+            Supplier<MetadataView> metadata,
+            FreshMetadata fresh,
+            ControllerCommands commands,
+            ServingWaiter serving) {
+        this.metadata = metadata;
+        this.fresh = fresh;
+        this.commands = commands;
+        this.serving = serving;
+    }
+
+    void create(List<String> streams) throws RequestFailure, InterruptedException {
+        for (String stream : streams) {
+            if (stream.endsWith(SUFFIX)) {
+                String namespace = stream.substring(0, stream.length() - SUFFIX.length());
+                if (Names.namespaceProblem(namespace) == null) {
+                    create(OwnedObjects.reports(new NamespaceName(namespace)));
+                }
+            }
+        }
+    }
+
+    private void create(QualifiedName name) throws RequestFailure, InterruptedException {
+        if (metadata.get().stream(name) != null) {
+            return;
+        }
+        MetadataView view = fresh.fresh();
+        SystemStreamCreator.requireLevel(view, "workers", FeatureLevel.WORKERS);
+        if (view.namespace(name.namespace()) == null || view.stream(name) != null) {
+            return;
+        }
+        ChangeSet creation = OwnedObjects.reportsCreation(view, name.namespace());
+        // Workers repeat the attempt, and a refused command would fill the controller's log.
+        List<Problem> problems = Planner.plan(view, creation).problems();
+        if (problems.isEmpty()
+                && commands.send(
+                                MetadataCommand.ApplyChangeSet.of(
+                                        creation, System.currentTimeMillis()))
+                        instanceof MetadataOutcome.Rejected rejected) {
+            problems = rejected.problems();
+        }
+        if (!problems.isEmpty()) {
+            throw new RequestFailure(
+                    ErrorCode.UNAVAILABLE,
+                    problems.getFirst().message() + "; " + problems.getFirst().advice());
+        }
+        serving.await(List.of(ObjectRef.stream(name)), fresh.fresh().version());
+    }
+}
