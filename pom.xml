@@ -29,6 +29,7 @@
     <module>integrations/spring-boot-starter</module>
     <module>integrations/outbox</module>
     <module>integrations/testkit</module>
+    <module>object-store</module>
     <module>operations</module>
     <module>integrations/plugin-api</module>
     <module>integrations/worker</module>
@@ -220,6 +221,17 @@
         <groupId>io.hadron</groupId>
         <artifactId>hadron-outbox</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-object-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-object-store</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.hadron</groupId>

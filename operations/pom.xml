@@ -58,16 +58,8 @@
       <artifactId>kotlin-stdlib</artifactId>
     </dependency>
     <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sts</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-object-store</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
@@ -119,6 +111,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.hadron</groupId>
+          <artifactId>hadron-object-store</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.hadron</groupId>
           <artifactId>hadron-server</artifactId>

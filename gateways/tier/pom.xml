@@ -24,11 +24,17 @@
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
+      <artifactId>hadron-object-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
       <artifactId>hadron-client-java</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
       <artifactId>hadron-operations</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

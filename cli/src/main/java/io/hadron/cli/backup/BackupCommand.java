@@ -7,13 +7,13 @@ import io.hadron.cli.table.Table;
 import io.hadron.core.survival.DurableState;
 import io.hadron.core.survival.Fate;
 import io.hadron.core.survival.Hazard;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
 import io.hadron.operations.backup.format.BackupPoint;
 import io.hadron.operations.backup.inspect.Inspection;
 import io.hadron.operations.backup.inspect.PointChoice;
 import io.hadron.operations.backup.inspect.VerifyResult;
-import io.hadron.operations.backup.store.BackupStore;
 import java.time.Instant;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ public final class BackupCommand {
 
         @Override
         protected int run(Session session) {
-            try (BackupStore store = destination.open(session)) {
+            try (ObjectStore store = destination.open(session)) {
                 return session.print(Inspection.list(store, session::say), POINTS);
             }
         }
@@ -71,7 +71,7 @@ public final class BackupCommand {
         @Override
         protected int run(Session session) {
             Instant time = PointChoice.time(session, at);
-            try (BackupStore store = destination.open(session)) {
+            try (ObjectStore store = destination.open(session)) {
                 Report<VerifyResult> report = Inspection.verify(store, time, session::say);
                 session.output().object(report.json(), Verify::text);
                 return session.finish(report);

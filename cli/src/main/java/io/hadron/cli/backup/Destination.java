@@ -1,9 +1,8 @@
 package io.hadron.cli.backup;
 
 import io.hadron.cli.session.Session;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.backup.format.StoreCalls;
-import io.hadron.operations.backup.store.BackupStore;
-import io.hadron.operations.backup.store.BackupStores;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -24,7 +23,7 @@ final class Destination {
             description = "Address of an S3 service other than Amazon's.")
     private @Nullable String endpoint;
 
-    BackupStore open(Session session) {
+    ObjectStore open(Session session) {
         String expanded = place.startsWith("~/") ? session.env().path(place).toString() : place;
         return StoreCalls.get(() ->
                 BackupStores.open(expanded, endpoint, session.env().variables(), session::say));

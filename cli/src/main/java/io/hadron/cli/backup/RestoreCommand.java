@@ -3,13 +3,13 @@ package io.hadron.cli.backup;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.inspect.PointChoice;
 import io.hadron.operations.backup.restore.GivingUp;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.restore.RestoreResult;
-import io.hadron.operations.backup.store.BackupStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -105,7 +105,7 @@ final class RestoreCommand extends CliCommand {
                         (withAccess || withoutAccess) ? withAccess : null,
                         noTier,
                         acceptLoss);
-        try (BackupStore store = destination.open(session)) {
+        try (ObjectStore store = destination.open(session)) {
             if (giveUp) {
                 session.output()
                         .object(

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.progress.ProgressRow;
+import io.hadron.objectstore.DirectoryStore;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.run.BackupPlan;
 import io.hadron.operations.backup.run.BackupRun;
-import io.hadron.operations.backup.store.BackupStore;
-import io.hadron.operations.backup.store.DirectoryStore;
 import io.hadron.operations.link.Promotion;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +64,7 @@ final class ProgressSteps {
     /** Takes a stream through a backup, and returns the warnings of the restore. */
     static String restore(Site from, Site to, String stream) throws InterruptedException {
         Path folder = from.folder.resolve("backup-" + stream);
-        Supplier<BackupStore> files = () -> new DirectoryStore(folder);
+        Supplier<ObjectStore> files = () -> new DirectoryStore(folder);
         try (BackupRun run =
                 new BackupRun(
                         from,
@@ -73,7 +73,7 @@ final class ProgressSteps {
                         InstantSource.system())) {
             run.once(_ -> {});
         }
-        try (BackupStore store = files.get()) {
+        try (ObjectStore store = files.get()) {
             return Restore.run(
                             to,
                             store,

@@ -1,7 +1,7 @@
 package io.hadron.tier;
 
-import io.hadron.operations.backup.store.SharedDirectory;
-import io.hadron.operations.backup.store.SharedStore;
+import io.hadron.objectstore.SharedDirectory;
+import io.hadron.objectstore.SharedStore;
 import io.hadron.server.config.TierConfig;
 import io.hadron.server.node.TierService;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.hadron.tier;
 
 import io.hadron.core.model.FileText;
-import io.hadron.operations.backup.store.SharedBucket;
-import io.hadron.operations.backup.store.SharedStore;
+import io.hadron.objectstore.SharedBucket;
+import io.hadron.objectstore.SharedStore;
 import io.hadron.server.config.TierConfig;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

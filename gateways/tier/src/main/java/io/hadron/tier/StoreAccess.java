@@ -1,6 +1,6 @@
 package io.hadron.tier;
 
-import io.hadron.operations.backup.store.SharedStore;
+import io.hadron.objectstore.SharedStore;
 import java.io.IOException;
 
 /** The way to the store of a tier. Any thread may use it. */

@@ -1,8 +1,8 @@
 package io.hadron.tier;
 
-import io.hadron.operations.OperationFailure;
-import io.hadron.operations.backup.store.BackupStore;
-import io.hadron.operations.backup.store.SharedStore;
+import io.hadron.objectstore.ObjectStore;
+import io.hadron.objectstore.SharedStore;
+import io.hadron.objectstore.StoreSettingsException;
 import io.hadron.server.node.TierService;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +48,7 @@ final class StoreBucket implements TierService.Bucket {
                                 content.size(),
                                 () -> new ContentStream(content, loan, requests));
                         return true;
-                    } catch (BackupStore.Taken _) {
+                    } catch (ObjectStore.Taken _) {
                         return false;
                     }
                 };
@@ -98,12 +98,12 @@ final class StoreBucket implements TierService.Bucket {
     private <T> Answer<T> answer(Step<T> step, Loan loan) {
         try {
             return new Done<>(step.run(access.store(), loan));
-        } catch (BackupStore.Missing _) {
+        } catch (ObjectStore.Missing _) {
             return new Missing<>();
         } catch (IOException e) {
             return new Failed<>(access.explain(Objects.toString(e.getMessage(), e.toString())));
-        } catch (OperationFailure e) {
-            return new Failed<>(access.explain(e.text() + ". " + e.advice()));
+        } catch (StoreSettingsException e) {
+            return new Failed<>(access.explain(e.getMessage() + ". " + e.advice()));
         }
     }
 

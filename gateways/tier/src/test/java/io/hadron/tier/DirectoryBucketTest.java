@@ -10,7 +10,7 @@ import io.hadron.control.tier.TierBucket.Done;
 import io.hadron.control.tier.TierBucket.Entry;
 import io.hadron.control.tier.TierBucket.Failed;
 import io.hadron.launch.FileTrees;
-import io.hadron.operations.backup.store.SharedDirectory;
+import io.hadron.objectstore.SharedDirectory;
 import io.hadron.tier.BlockingBucket.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,10 +4,10 @@ import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.objectstore.DirectoryStore;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.run.BackupPlan;
 import io.hadron.operations.backup.run.BackupRun;
-import io.hadron.operations.backup.store.DirectoryStore;
 import io.hadron.operations.tier.TierTrim;
 import io.hadron.operations.tier.TierVerification;
 import io.hadron.operations.tier.TierVerification.Position;

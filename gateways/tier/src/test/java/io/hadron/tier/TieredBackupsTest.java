@@ -6,13 +6,13 @@ import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.objectstore.DirectoryStore;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.run.BackupPlan;
 import io.hadron.operations.backup.run.BackupRun;
-import io.hadron.operations.backup.store.DirectoryStore;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.hadron.tier;
 
 import io.hadron.launch.FileTrees;
+import io.hadron.objectstore.SharedDirectory;
 import io.hadron.operations.Call;
-import io.hadron.operations.backup.store.SharedDirectory;
 import io.hadron.server.fixture.InProcessCluster;
 import io.hadron.server.fixture.InProcessNode;
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package io.hadron.operations.backup.format;
 
+import io.hadron.objectstore.ObjectStore;
+import io.hadron.objectstore.StoreSettingsException;
 import io.hadron.operations.Figures;
-import io.hadron.operations.backup.store.BackupStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -21,20 +22,20 @@ import java.util.stream.LongStream;
 public final class Catalog {
     private static final int READ_BYTES = 256 << 10;
 
-    private final BackupStore store;
+    private final ObjectStore store;
     private final NavigableMap<String, Long> sizes = new TreeMap<>();
     private final List<String> foreign = new ArrayList<>();
     private final List<FileName> marks = new ArrayList<>();
     private final NavigableMap<Long, NavigableSet<Long>> pointsByChain = new TreeMap<>();
 
-    private Catalog(BackupStore store) {
+    private Catalog(ObjectStore store) {
         this.store = store;
         StoreCalls.get(store::list).forEach(file -> sizes.put(file.name(), file.size()));
         sizes.keySet().forEach(this::classify);
     }
 
     /** Lists the destination, and reads no file. */
-    public static Catalog read(BackupStore store) {
+    public static Catalog read(ObjectStore store) {
         Catalog catalog = new Catalog(store);
         // A listing is not atomic: beside a run, it can miss both the open mark and the manifest.
         return catalog.chains().stream().allMatch(catalog::hasAllManifests)
@@ -111,7 +112,7 @@ public final class Catalog {
             if (!isMarkedDamaged(chain)) {
                 store.put(FileName.damaged(chain.first()), new byte[0]);
             }
-        } catch (BackupStore.Taken _) {
+        } catch (ObjectStore.Taken _) {
             // Another check has found the damage too.
         }
     }
@@ -185,9 +186,9 @@ public final class Catalog {
                 }
                 at += count;
             }
-        } catch (BackupStore.Missing _) {
+        } catch (ObjectStore.Missing _) {
             throw BadFile.missing(file);
-        } catch (IOException e) {
+        } catch (IOException | StoreSettingsException e) {
             throw StoreCalls.failure(e);
         }
         return ByteBuffer.wrap(bytes);

@@ -1,6 +1,7 @@
 package io.hadron.operations.backup.format;
 
-import io.hadron.operations.backup.store.BackupStore;
+import io.hadron.objectstore.ObjectStore;
+import io.hadron.objectstore.StoreSettingsException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -14,7 +15,7 @@ final class PackWriter implements AutoCloseable {
     private static final int PIECE_BYTES = 1 << 20;
 
     private final String name;
-    private final BackupStore.Upload file;
+    private final ObjectStore.Upload file;
     private final MessageDigest digest = Sha256.digest();
     private final List<Piece> pieces = new ArrayList<>();
     private @Nullable PartitionKey open;
@@ -23,7 +24,7 @@ final class PackWriter implements AutoCloseable {
     private long pieceStart;
     private long size;
 
-    PackWriter(BackupStore store, String name) {
+    PackWriter(ObjectStore store, String name) {
         this.name = name;
         this.file = StoreCalls.get(() -> store.create(name));
     }
@@ -78,7 +79,7 @@ final class PackWriter implements AutoCloseable {
             file.write(index);
             file.commit();
             return pack;
-        } catch (IOException e) {
+        } catch (IOException | StoreSettingsException e) {
             throw StoreCalls.failure(e);
         }
     }

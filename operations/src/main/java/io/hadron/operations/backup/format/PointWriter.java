@@ -1,8 +1,8 @@
 package io.hadron.operations.backup.format;
 
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.proto.batch.BatchView;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -34,7 +34,7 @@ public final class PointWriter implements AutoCloseable {
         }
     }
 
-    private final BackupStore store;
+    private final ObjectStore store;
     private final Manifest.Lineage lineage;
     private final long packBytes;
     private final String run = HexFormat.of().toHexDigits(RANDOM.nextLong(), 12);
@@ -55,12 +55,12 @@ public final class PointWriter implements AutoCloseable {
      * @param parent the point before; null begins a chain
      */
     public PointWriter(
-            BackupStore store, String cluster, long number, @Nullable SavedPoint parent) {
+            ObjectStore store, String cluster, long number, @Nullable SavedPoint parent) {
         this(store, cluster, number, parent, PACK_BYTES);
     }
 
     PointWriter(
-            BackupStore store,
+            ObjectStore store,
             String cluster,
             long number,
             @Nullable SavedPoint parent,

@@ -1,8 +1,9 @@
 package io.hadron.operations.backup.format;
 
+import io.hadron.objectstore.ObjectStore;
+import io.hadron.objectstore.StoreSettingsException;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.backup.store.BackupStore;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -24,7 +25,7 @@ public final class StoreCalls {
     public static <T> T get(Question<T> question) {
         try {
             return question.ask();
-        } catch (IOException e) {
+        } catch (IOException | StoreSettingsException e) {
             throw failure(e);
         }
     }
@@ -32,7 +33,7 @@ public final class StoreCalls {
     public static void run(Order order) {
         try {
             order.give();
-        } catch (IOException e) {
+        } catch (IOException | StoreSettingsException e) {
             throw failure(e);
         }
     }
@@ -55,9 +56,12 @@ public final class StoreCalls {
         }
     }
 
-    public static OperationFailure failure(IOException e) {
+    public static OperationFailure failure(Exception e) {
         String message = String.valueOf(e.getMessage());
-        return e instanceof BackupStore.Taken
+        if (e instanceof StoreSettingsException wrong) {
+            return OperationFailure.usage(message, wrong.advice());
+        }
+        return e instanceof ObjectStore.Taken
                 ? new OperationFailure(
                         FailureKind.CONFLICT,
                         message,

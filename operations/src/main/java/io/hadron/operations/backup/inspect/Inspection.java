@@ -1,5 +1,7 @@
 package io.hadron.operations.backup.inspect;
 
+import io.hadron.objectstore.ObjectStore;
+import io.hadron.objectstore.StoreSettingsException;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
@@ -9,7 +11,6 @@ import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
 import io.hadron.operations.backup.format.Manifest;
-import io.hadron.operations.backup.store.BackupStore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class Inspection {
     }
 
     /** Lists the points, oldest first. Reads no pack, but reports a missing or cut one. */
-    public static Report<List<BackupPoint>> list(BackupStore store, Consumer<String> say) {
+    public static Report<List<BackupPoint>> list(ObjectStore store, Consumer<String> say) {
         try (var _ = new StatusLines(say, "Reading the manifests")) {
             Inspection all = ofAll(Catalog.read(store)).withoutDeleted(say);
             return all.report(all.manifests().map(Manifest::row).toList());
@@ -47,7 +48,7 @@ public final class Inspection {
      * Checks every byte of all points, or of the point at a time and the points that it rests on.
      */
     public static Report<VerifyResult> verify(
-            BackupStore store, @Nullable Instant at, Consumer<String> say) {
+            ObjectStore store, @Nullable Instant at, Consumer<String> say) {
         try (StatusLines status = new StatusLines(say, "Reading the manifests")) {
             Catalog catalog = Catalog.read(store);
             if (catalog.chains().isEmpty()) {
@@ -121,7 +122,7 @@ public final class Inspection {
             catalog.markDamaged(newest);
             say.accept(
                     "The newest chain is marked as damaged, so the next backup run begins a new one.");
-        } catch (IOException e) {
+        } catch (IOException | StoreSettingsException e) {
             say.accept(
                     "warning: the newest chain could not be marked as damaged: "
                             + e.getMessage()

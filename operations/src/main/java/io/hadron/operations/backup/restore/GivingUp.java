@@ -1,6 +1,7 @@
 package io.hadron.operations.backup.restore;
 
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
@@ -10,7 +11,6 @@ import io.hadron.operations.backup.format.ChainCheck;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.inspect.PointChoice;
 import io.hadron.operations.backup.inspect.StatusLines;
-import io.hadron.operations.backup.store.BackupStore;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Gatherers;
@@ -24,7 +24,7 @@ public final class GivingUp {
 
     private GivingUp() {}
 
-    public static GiveUpResult run(Call call, BackupStore store, RestoreOptions options) {
+    public static GiveUpResult run(Call call, ObjectStore store, RestoreOptions options) {
         try (var _ = new StatusLines(call::say, "Giving up the restore")) {
             ChainCheck chain = PointChoice.choose(Catalog.read(store), options.at(), call::say);
             BadFile bad = chain.badManifest(chain.chain().last());

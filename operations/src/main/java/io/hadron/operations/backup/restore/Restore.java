@@ -7,6 +7,7 @@ import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.Owned;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Call;
 import io.hadron.operations.Figures;
 import io.hadron.operations.backup.format.Attachment;
@@ -22,7 +23,6 @@ import io.hadron.operations.backup.format.SavedProgress;
 import io.hadron.operations.backup.format.SavedStream;
 import io.hadron.operations.backup.inspect.PointChoice;
 import io.hadron.operations.backup.inspect.StatusLines;
-import io.hadron.operations.backup.store.BackupStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,7 +73,7 @@ public final class Restore {
     }
 
     /** Restores a point, or finishes its restore. */
-    public static RestoreResult run(Call call, BackupStore store, RestoreOptions options) {
+    public static RestoreResult run(Call call, ObjectStore store, RestoreOptions options) {
         try (StatusLines status = new StatusLines(call::say, "Reading the manifests")) {
             Catalog catalog = Catalog.read(store);
             LostRanges lost = new LostRanges();

@@ -3,6 +3,7 @@ package io.hadron.operations.backup.run;
 import io.hadron.client.HadronException;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.TierCalls;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.DocumentViews;
@@ -20,7 +21,6 @@ import io.hadron.operations.backup.format.SavedStream;
 import io.hadron.operations.backup.format.StoreCalls;
 import io.hadron.operations.backup.inspect.NameList;
 import io.hadron.operations.backup.inspect.StatusLines;
-import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,15 +43,15 @@ public final class BackupRun implements AutoCloseable {
     private static final String RESTORING = "hadron/restoring";
 
     private final Call call;
-    private final Supplier<BackupStore> destination;
+    private final Supplier<ObjectStore> destination;
     private final BackupPlan plan;
     private final InstantSource clock;
-    private @Nullable BackupStore store;
+    private @Nullable ObjectStore store;
     private Deadline nextCheck = Deadline.after(Duration.ZERO);
     private boolean hasWorked;
 
     public BackupRun(
-            Call call, Supplier<BackupStore> destination, BackupPlan plan, InstantSource clock) {
+            Call call, Supplier<ObjectStore> destination, BackupPlan plan, InstantSource clock) {
         this.call = call;
         this.destination = destination;
         this.plan = plan;
@@ -98,7 +98,7 @@ public final class BackupRun implements AutoCloseable {
     /** Makes one point, and then deletes the expired chains. */
     public void once(Consumer<Manifest> made) throws InterruptedException {
         try (StatusLines status = new StatusLines(call::say, "Reading the destination")) {
-            BackupStore locked = locked();
+            ObjectStore locked = locked();
             status.step("Waiting for the cluster, and for the leaders of all partitions");
             SourceCluster source =
                     SourceCluster.of(
@@ -141,8 +141,8 @@ public final class BackupRun implements AutoCloseable {
         }
     }
 
-    private BackupStore locked() {
-        BackupStore open = store;
+    private ObjectStore locked() {
+        ObjectStore open = store;
         if (open == null) {
             open = destination.get();
             store = open;
@@ -160,7 +160,7 @@ public final class BackupRun implements AutoCloseable {
     }
 
     private Manifest write(
-            BackupStore locked,
+            ObjectStore locked,
             SourceCluster source,
             EarlierPoints earlier,
             long number,

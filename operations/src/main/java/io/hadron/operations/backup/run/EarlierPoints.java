@@ -1,6 +1,7 @@
 package io.hadron.operations.backup.run;
 
 import io.hadron.core.backup.ChainExpiry;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
@@ -10,7 +11,6 @@ import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.SavedPoint;
-import io.hadron.operations.backup.store.BackupStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The chains that a run finds in its destination. */
 final class EarlierPoints {
-    private static final int MOST_FILES = BackupStore.MAX_FILES / 5 * 4;
-    private static final int MANY_FILES = BackupStore.MAX_FILES / 5 * 3;
+    private static final int MOST_FILES = ObjectStore.MAX_FILES / 5 * 4;
+    private static final int MANY_FILES = ObjectStore.MAX_FILES / 5 * 3;
 
     private static final int SAMPLE_BYTES = 4 << 20;
 

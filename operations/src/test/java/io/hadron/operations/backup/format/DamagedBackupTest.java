@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.backup.inspect.Inspection;
 import io.hadron.operations.backup.inspect.VerifyResult;
-import io.hadron.operations.backup.store.BackupStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DamagedBackupTest {
     private final MemoryStore store = Points.sample("a").store;
 
-    private static Report<VerifyResult> verify(BackupStore store) {
+    private static Report<VerifyResult> verify(ObjectStore store) {
         return Inspection.verify(store, null, _ -> {});
     }
 
@@ -183,7 +183,7 @@ class DamagedBackupTest {
             points.store.changesLeft.set(Integer.MAX_VALUE);
             Catalog.read(points.store).removeLeftovers();
             assertThat(verify(points.store)).isEqualTo(Report.of(killed.json()));
-            assertThat(points.store.list().stream().mapToLong(BackupStore.Entry::size).sum())
+            assertThat(points.store.list().stream().mapToLong(ObjectStore.Entry::size).sum())
                     .isEqualTo(killed.json().bytes());
         }
     }

@@ -1,6 +1,6 @@
 package io.hadron.operations.backup.format;
 
-import io.hadron.operations.backup.store.BackupStore;
+import io.hadron.objectstore.ObjectStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /** A store in memory, whose process can die after any change. */
-public final class MemoryStore implements BackupStore {
+public final class MemoryStore implements ObjectStore {
     public final NavigableMap<String, byte[]> files = new ConcurrentSkipListMap<>();
     public volatile Predicate<String> isUnreadable = _ -> false;
     final AtomicInteger reads = new AtomicInteger();
     final AtomicInteger changesLeft = new AtomicInteger(Integer.MAX_VALUE);
 
-    public static MemoryStore copyOf(BackupStore other) {
+    public static MemoryStore copyOf(ObjectStore other) {
         MemoryStore copy = new MemoryStore();
         StoreCalls.run(() -> {
             for (Entry file : other.list()) {

@@ -3,8 +3,8 @@ package io.hadron.operations.backup.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.backup.inspect.Inspection;
-import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.GapBatch;
 import java.nio.ByteBuffer;
@@ -96,7 +96,7 @@ class PointReaderTest {
                             return List.of(Points.range(9, 10));
                         });
         assertThat(Points.reader(points.store, 2).bytes()).isEqualTo(Points.batch(9, "x").limit());
-        List<BackupStore.Entry> before = points.store.list();
+        List<ObjectStore.Entry> before = points.store.list();
 
         assertThatThrownBy(() -> points.append(10, 30)).hasMessageContaining("but the chain has");
         assertThat(points.store.list()).isEqualTo(before);

@@ -1,7 +1,7 @@
 package io.hadron.operations.backup.format;
 
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.backup.inspect.PointChoice;
-import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchView;
 import java.nio.ByteBuffer;
@@ -84,7 +84,7 @@ final class Points {
         return this;
     }
 
-    static PointReader reader(BackupStore store, long point) {
+    static PointReader reader(ObjectStore store, long point) {
         Catalog catalog = Catalog.read(store);
         List<Manifest> chain = PointChoice.choose(catalog, time(point), _ -> {}).manifests();
         return PointReader.check(

@@ -16,6 +16,8 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
 import io.hadron.ddl.DocumentView;
+import io.hadron.objectstore.DirectoryStore;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Call;
 import io.hadron.operations.DocumentViews;
 import io.hadron.operations.OperationFailure;
@@ -33,8 +35,6 @@ import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.operations.backup.format.SavedPoint;
 import io.hadron.operations.backup.format.SavedStream;
 import io.hadron.operations.backup.inspect.PointChoice;
-import io.hadron.operations.backup.store.BackupStore;
-import io.hadron.operations.backup.store.DirectoryStore;
 import io.hadron.operations.plugin.PluginStore;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Documents;
@@ -154,7 +154,7 @@ class RestoreTest {
     }
 
     private void assertRefused(
-            Call caller, BackupStore from, RestoreOptions options, String message) {
+            Call caller, ObjectStore from, RestoreOptions options, String message) {
         List<ObjectInfo> before = admin.get(String.join(",", Draft.KINDS), "", "");
         assertThatThrownBy(() -> Restore.run(caller, from, options))
                 .isInstanceOfAny(OperationFailure.class, HadronException.class)

@@ -3,6 +3,9 @@ package io.hadron.operations.backup.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.objectstore.DirectoryStore;
+import io.hadron.objectstore.Minio;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
@@ -10,9 +13,6 @@ import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.inspect.Inspection;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
-import io.hadron.operations.backup.store.BackupStore;
-import io.hadron.operations.backup.store.DirectoryStore;
-import io.hadron.operations.backup.store.Minio;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ class BackupChainsTest {
         rig.publish("a");
         byte[] pack = rig.store.bytes(rig.point().packs().getFirst().file());
         pack[20] ^= 1;
-        BackupStore readOnly =
+        ObjectStore readOnly =
                 new WatchedStore(
                         rig.store,
                         _ -> {
@@ -128,7 +128,7 @@ class BackupChainsTest {
     void aScheduleOutlastsAFullDiskAndEndsAtAnInterrupt() {
         BackupRig rig = new BackupRig(node.client, "repeated", "");
         List<String> events = new ArrayList<>();
-        BackupStore filling =
+        ObjectStore filling =
                 new WatchedStore(
                         rig.store,
                         file -> {
@@ -162,7 +162,7 @@ class BackupChainsTest {
         rig.clockAhead = Duration.ofDays(8);
         rig.point();
         rig.plan = new BackupPlan(rig.plan.streams(), BackupPlan.FULL_EVERY, Duration.ofHours(1));
-        BackupStore full =
+        ObjectStore full =
                 new WatchedStore(
                         rig.store,
                         file -> {
@@ -217,7 +217,7 @@ class BackupChainsTest {
     @Test
     void aChainInS3IsVerifiedAndRestored(@TempDir Path folder) throws Exception {
         try (Minio minio = new Minio(folder);
-                BackupStore bucket = minio.open("s3://bucket/main")) {
+                ObjectStore bucket = minio.open("s3://bucket/main")) {
             BackupRig rig = new BackupRig(node.client, "remote", "");
             rig.plan = new BackupPlan(rig.plan.streams(), Duration.ofHours(1), Duration.ofHours(1));
             for (String key : List.of("a", "b", "c")) {

@@ -5,6 +5,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Call;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
@@ -13,7 +14,6 @@ import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.MemoryStore;
 import io.hadron.operations.backup.format.PointReader;
-import io.hadron.operations.backup.store.BackupStore;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
@@ -69,7 +69,7 @@ final class BackupRig implements Call {
         return publish(Event.record(value, value));
     }
 
-    BackupRun run(BackupStore to) {
+    BackupRun run(ObjectStore to) {
         return new BackupRun(this, () -> to, plan, () -> Instant.now().plus(clockAhead));
     }
 
@@ -77,7 +77,7 @@ final class BackupRig implements Call {
         return point(store);
     }
 
-    Manifest point(BackupStore to) throws InterruptedException {
+    Manifest point(ObjectStore to) throws InterruptedException {
         List<Manifest> made = new ArrayList<>();
         try (BackupRun run = run(to)) {
             run.once(made::add);

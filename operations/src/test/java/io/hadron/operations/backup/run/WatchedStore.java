@@ -1,12 +1,12 @@
 package io.hadron.operations.backup.run;
 
-import io.hadron.operations.backup.store.BackupStore;
+import io.hadron.objectstore.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
 /** A store that runs a hook before each change. The hook may act on the cluster, or fail. */
-record WatchedStore(BackupStore store, Hook hook) implements BackupStore {
+record WatchedStore(ObjectStore store, Hook hook) implements ObjectStore {
     interface Hook {
         void before(String file) throws IOException;
     }
@@ -17,7 +17,7 @@ record WatchedStore(BackupStore store, Hook hook) implements BackupStore {
     }
 
     @Override
-    public List<BackupStore.Entry> list() throws IOException {
+    public List<ObjectStore.Entry> list() throws IOException {
         return store.list();
     }
 
@@ -27,7 +27,7 @@ record WatchedStore(BackupStore store, Hook hook) implements BackupStore {
     }
 
     @Override
-    public BackupStore.Upload create(String name) throws IOException {
+    public ObjectStore.Upload create(String name) throws IOException {
         hook.before(name);
         return store.create(name);
     }

@@ -8,11 +8,13 @@ import io.hadron.cli.planted.OffsetManager;
 import io.hadron.client.RootRing;
 import io.hadron.client.planted.BelowRoot;
 import io.hadron.client.planted.NosyClient;
+import io.hadron.control.consumer.planted.TrimmingGroup;
 import io.hadron.control.planted.FramingDriver;
 import io.hadron.control.planted.Impatient;
 import io.hadron.core.consumer.planted.ConsumerPeer;
 import io.hadron.core.consumer.planted.PeerRing;
 import io.hadron.core.partition.planted.PartitionPeer;
+import io.hadron.core.pipeline.state.planted.LeakyState;
 import io.hadron.core.planted.Clocks;
 import io.hadron.core.planted.Sockets;
 import io.hadron.operations.planted.LocalOperation;
@@ -171,6 +173,25 @@ class PlantedOffendersTest {
         assertThat(violations("protocols stay before the door", Trespasser.class))
                 .anyMatch(line -> line.contains("Trespasser." + method + "("))
                 .noneMatch(line -> line.contains("Trespasser.allowed("));
+    }
+
+    @Test
+    void layersSeeNothingAboveThem() {
+        assertThat(violations("core.pipeline.state sees nothing above it", LeakyState.class))
+                .anyMatch(line -> line.contains("PipelineInput"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stages", "head"})
+    void onlyAppliersWriteTheStateOfPipelines(String field) {
+        assertThat(violations("only appliers write the state of pipelines", LeakyState.class))
+                .anyMatch(line -> line.contains("LeakyState." + field));
+    }
+
+    @Test
+    void readersMeetAPartitionAtOneInterface() {
+        assertThat(violations("readers meet a partition at one interface", TrimmingGroup.class))
+                .anyMatch(line -> line.contains("TrimmingGroup.trim("));
     }
 
     @Test

@@ -39,7 +39,7 @@ final class Sights {
                                     List.of(
                                             "control.tier",
                                             "core",
-                                            "operations",
+                                            "objectstore",
                                             "server.config",
                                             "server.node")),
                             Map.entry("client", List.of("proto")),
@@ -58,6 +58,7 @@ final class Sights {
                                             "core",
                                             "ddl",
                                             "launch",
+                                            "objectstore",
                                             "operations",
                                             "outbox",
                                             "proto",
@@ -78,7 +79,10 @@ final class Sights {
                                             "outbox",
                                             "plugin",
                                             "proto")),
-                            Map.entry("operations", List.of("client", "core", "ddl", "proto")),
+                            Map.entry("objectstore", List.of("proto.tls")),
+                            Map.entry(
+                                    "operations",
+                                    List.of("client", "core", "ddl", "objectstore", "proto")),
                             // It reaches data only through the client, so that it cannot skip a
                             // check of rights.
                             Map.entry(
@@ -132,6 +136,22 @@ final class Sights {
     /** Modules whose root package holds only the interface to the packages below it. */
     static final List<String> PORTS = List.of("raft", "storage");
 
+    /** Packages in their order, the lowest first. None may see a later one of its list. */
+    static final List<List<String>> LAYERS =
+            List.of(
+                    List.of(
+                            "core.pipeline.model",
+                            "core.pipeline.state",
+                            "core.pipeline.view",
+                            "core.pipeline.copy",
+                            "core.pipeline.decide"),
+                    List.of(
+                            "control.stream",
+                            "control.tier.replica",
+                            "control.fetch",
+                            "control.copy"),
+                    List.of("storage.files", "storage.journal", "storage.rocksdb"));
+
     /** Which packages may see a library. */
     static final Map<String, List<String>> LIBRARIES =
             new TreeMap<>(
@@ -139,9 +159,7 @@ final class Sights {
                             Map.entry("org.postgresql..", List.of("io.hadron.outbox")),
                             Map.entry(
                                     "software.amazon..",
-                                    List.of(
-                                            "io.hadron.aws..",
-                                            "io.hadron.operations.backup.store")),
+                                    List.of("io.hadron.aws..", "io.hadron.objectstore")),
                             Map.entry("org.rocksdb..", List.of("io.hadron.storage.rocksdb..")),
                             Map.entry("org.apache.ratis..", List.of("io.hadron.raft..")),
                             Map.entry(

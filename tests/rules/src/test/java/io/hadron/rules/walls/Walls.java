@@ -2,10 +2,12 @@ package io.hadron.rules.walls;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -17,6 +19,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.hadron.rules.Project;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +79,15 @@ final class Walls {
                 module -> rules.put(module + " hides what is below it", portsSeeNothing(module)));
         Sights.LIBRARIES.forEach(
                 (library, users) -> rules.put(library + " stays inside", library(library, users)));
+        for (List<String> layers : Sights.LAYERS) {
+            for (int i = 0; i < layers.size() - 1; i++) {
+                rules.put(
+                        layers.get(i) + " sees nothing above it",
+                        layer(layers.get(i), layers.subList(i + 1, layers.size())));
+            }
+        }
+        rules.put("only appliers write the state of pipelines", onlyAppliersWritePipelines());
+        rules.put("readers meet a partition at one interface", readersUseOneInterface());
         rules.put("protocols stay before the door", protocolsStayBeforeTheDoor());
         rules.put("tools use one interface of the client", toolsUseOneInterface());
         rules.put("one class makes a node's sockets", oneClassMakesSockets());
@@ -134,11 +146,59 @@ final class Walls {
                 .allowEmptyShould(true);
     }
 
+    private static ArchRule layer(String name, List<String> above) {
+        return noClasses()
+                .that()
+                .resideInAPackage("io.hadron." + name + "..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        above.stream()
+                                .map(each -> "io.hadron." + each + "..")
+                                .toArray(String[]::new))
+                .because("a layer must be readable without those that build on it");
+    }
+
+    static ArchRule onlyAppliersWritePipelines() {
+        return fields().that()
+                .areDeclaredInClassesThat()
+                .resideInAPackage("io.hadron.core.pipeline.state..")
+                .and()
+                .arePublic()
+                .and()
+                .areNotStatic()
+                .should()
+                .beFinal()
+                .andShould()
+                .haveRawType(
+                        not(
+                                assignableTo(Collection.class)
+                                        .or(assignableTo(Map.class))
+                                        .or(
+                                                DescribedPredicate.describe(
+                                                        "arrays", JavaClass::isArray))))
+                .because("a change that no entry makes is missing on the other replicas");
+    }
+
+    static ArchRule readersUseOneInterface() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.hadron.control.consumer..",
+                        "io.hadron.control.pipeline..",
+                        "io.hadron.control.journal..")
+                .should()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName("io.hadron.control.stream.StreamController")
+                .because(
+                        "groups and pipelines must not append to their partition, trim it or close it");
+    }
+
     /** These types are public only for the packages of features. */
     static ArchRule protocolsStayBeforeTheDoor() {
         String parts =
-                "Table|TableRow|Call|NodeParts|AuthParts|AccessChanges|Commands|FreshMetadata"
-                        + "|PartitionLookup|ShardCalls|ReadRequests|kafkagroup\\.KafkaGroupNodes";
+                "Table|TableRow|Call|NodeParts|AuthParts|AccessChanges|StatusAnswers|ReadRequests|kafkagroup\\.KafkaGroupNodes"
+                        + "|(calls|schema|batch|group|node)\\.(?!RequestFailure|ServingWaiter|SystemStreamCreator).*";
         return noClasses()
                 .that()
                 .resideOutsideOfPackage("io.hadron.server.api..")
@@ -247,9 +307,6 @@ final class Walls {
                 // A pushed jar is checked in a temporary file, whose name no caller chooses.
                 .and()
                 .haveNameNotMatching(".*\\.operations\\.plugin\\.(PluginFile|JarCheck)")
-                // Backups have no route, so only a command line names their directory.
-                .and()
-                .resideOutsideOfPackage("io.hadron.operations.backup.store")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(

@@ -38,6 +38,7 @@ class WallsTest {
                     "kafka",
                     "client",
                     "operations",
+                    "objectstore",
                     "cli",
                     "simulation",
                     "bench",

@@ -16,7 +16,7 @@ import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.TierCalls;
 import io.hadron.launch.FileTrees;
-import io.hadron.operations.backup.store.BackupStore.Entry;
+import io.hadron.objectstore.ObjectStore.Entry;
 import io.hadron.operations.tier.TierVerification;
 import io.hadron.operations.tier.TierVerifyResult;
 import java.io.ByteArrayInputStream;
