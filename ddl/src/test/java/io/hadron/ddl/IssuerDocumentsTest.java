@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Planner;
@@ -109,9 +109,11 @@ class IssuerDocumentsTest {
         var command =
                 MetadataCommand.ApplyChangeSet.of(changes(parse("example.org", "keys: " + SET)), 1);
         MetadataState older = at(FeatureLevel.TEAMS - 1);
-        assertThat(AccessLevel.isTooNew(older, command)).isTrue();
-        assertThat(AccessLevel.refusal(older, command)).asString().contains("key set", "level 15");
-        assertThat(AccessLevel.isTooNew(at(FeatureLevel.TEAMS), command)).isFalse();
+        assertThat(FeatureLevelGate.isTooNew(older, command)).isTrue();
+        assertThat(FeatureLevelGate.refusal(older, command))
+                .asString()
+                .contains("key set", "level 15");
+        assertThat(FeatureLevelGate.isTooNew(at(FeatureLevel.TEAMS), command)).isFalse();
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.state.MetadataState;
@@ -154,7 +154,7 @@ class WorkflowRulesTest {
                         NamespaceName.DEFAULT);
         var changes = ChangeSet.apply("", parsed.documents(), ChangeSet.Options.NONE);
         var state = at(FeatureLevel.MIRRORS);
-        assertThat(AccessLevel.isTooNew(state, MetadataCommand.ApplyChangeSet.of(changes, 0)))
+        assertThat(FeatureLevelGate.isTooNew(state, MetadataCommand.ApplyChangeSet.of(changes, 0)))
                 .isEqualTo(tooNew);
     }
 
@@ -216,8 +216,8 @@ class WorkflowRulesTest {
         var command = MetadataCommand.ApplyChangeSet.of(changes, 0);
 
         assertThat(parsed.lint()).isEmpty();
-        assertThat(AccessLevel.isTooNew(at(FeatureLevel.OUTCOMES), command)).isFalse();
-        assertThat(AccessLevel.isTooNew(at(FeatureLevel.WORKFLOWS), command)).isTrue();
+        assertThat(FeatureLevelGate.isTooNew(at(FeatureLevel.OUTCOMES), command)).isFalse();
+        assertThat(FeatureLevelGate.isTooNew(at(FeatureLevel.WORKFLOWS), command)).isTrue();
         assertThat(Planner.plan(at(FeatureLevel.WORKFLOWS), changes).problems())
                 .filteredOn(problem -> problem.message().endsWith("needs feature level 13"))
                 .map(problem -> (long) problem.place().line())

@@ -2,6 +2,8 @@ package io.hadron.core.cluster;
 
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.AccessText;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.PasswordHash;
 import io.hadron.core.model.ScramVerifier;
@@ -17,6 +19,11 @@ import java.util.List;
  * sender's clock.
  */
 public sealed interface AccessCommand extends MetadataCommand {
+    @Override
+    default LevelNeed levelNeed() {
+        return LevelNeed.ofCommand("roles, users and tokens need", FeatureLevel.ACCESS);
+    }
+
     /**
      * Creates a token. An expired token of the same name is replaced.
      *

@@ -1,6 +1,8 @@
 package io.hadron.core.cluster;
 
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Range;
 import java.util.List;
@@ -9,6 +11,11 @@ import java.util.List;
  * Commands on dormant partitions. They need feature level 16, and skip entries that are outdated.
  */
 public sealed interface DormancyCommand extends MetadataCommand {
+    @Override
+    default LevelNeed levelNeed() {
+        return LevelNeed.ofCommand("dormant partitions need", FeatureLevel.JOURNAL);
+    }
+
     /**
      * A leader marks partitions as dormant. A late repetition may mark one that is in use again;
      * its replicas then wake it.

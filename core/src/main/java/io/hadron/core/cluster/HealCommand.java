@@ -1,11 +1,18 @@
 package io.hadron.core.cluster;
 
 import io.hadron.core.model.AuditRecord;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Range;
 
 /** The steps of self-healing. Each writes an audit record. Repeating a command changes nothing. */
 public sealed interface HealCommand extends MetadataCommand {
+    @Override
+    default LevelNeed levelNeed() {
+        return LevelNeed.ofCommand("healing and maintenance need", FeatureLevel.SURVIVAL);
+    }
+
     /** The time on the sender's clock, in milliseconds since 1970. */
     long timeMs();
 

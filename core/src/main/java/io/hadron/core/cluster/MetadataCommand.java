@@ -6,6 +6,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.NodeProfile;
@@ -55,6 +56,11 @@ public sealed interface MetadataCommand
      * one command takes seconds to apply, and its successor would plan the same changes again.
      */
     int STEP = 2_000;
+
+    /** Returns the level below which the command is refused, or null. Documents have their own. */
+    default @Nullable LevelNeed levelNeed() {
+        return null;
+    }
 
     /** Splits entries into the parts of one command each. */
     static <T> List<List<T>> steps(List<T> entries) {
@@ -346,7 +352,12 @@ public sealed interface MetadataCommand
 
     /** Pauses or resumes a schedule. A repetition changes nothing. */
     record PauseSchedule(QualifiedName name, boolean paused, long timeMs)
-            implements MetadataCommand {}
+            implements MetadataCommand {
+        @Override
+        public LevelNeed levelNeed() {
+            return LevelNeed.ofCommand("pauses of schedules need", FeatureLevel.OUTCOMES);
+        }
+    }
 
     /**
      * Raises the cluster's feature level. Refused while a member, up or down, does not know that

@@ -1,6 +1,8 @@
 package io.hadron.core.cluster;
 
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
@@ -17,6 +19,11 @@ import java.util.List;
  * MetadataOutcome.ChangeSetApplied}.
  */
 public sealed interface MirrorCommand extends MetadataCommand {
+    @Override
+    default LevelNeed levelNeed() {
+        return LevelNeed.ofCommand("links and mirrors need", FeatureLevel.MIRRORS);
+    }
+
     /**
      * Stores the findings of a node's copiers. Notes on a changed, promoted or deleted mirror are
      * ignored.

@@ -1,8 +1,10 @@
 package io.hadron.core.fields;
 
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.NamespaceName;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,9 @@ sealed interface FieldContent<S> {
     @Nullable Object write(S spec, String namespace);
 
     void flatten(S spec, String path, Map<String, String> texts);
+
+    /** Adds the needs of the fields below this one, which must be present. */
+    default void addNeeds(S spec, String path, List<LevelNeed> needs) {}
 
     record Single<S, T>(ValueType<T> type, FieldTable.Getter<S, T> getter)
             implements FieldContent<S> {
@@ -83,6 +88,11 @@ sealed interface FieldContent<S> {
                 table.flatten(section, path, texts);
             }
         }
+
+        @Override
+        public void addNeeds(S spec, String path, List<LevelNeed> needs) {
+            table.addNeeds(Objects.requireNonNull(getter.get(spec)), path, needs);
+        }
     }
 
     record Items<S, N>(FieldTable<N> table, Function<S, List<N>> getter)
@@ -105,6 +115,14 @@ sealed interface FieldContent<S> {
             List<N> items = getter.apply(spec);
             for (int i = 0; i < items.size(); i++) {
                 table.flatten(items.get(i), path + "[" + i + "]", texts);
+            }
+        }
+
+        @Override
+        public void addNeeds(S spec, String path, List<LevelNeed> needs) {
+            List<N> items = getter.apply(spec);
+            for (int i = 0; i < items.size(); i++) {
+                table.addNeeds(items.get(i), path + "[" + i + "]", needs);
             }
         }
     }

@@ -1,5 +1,8 @@
 package io.hadron.core.fields;
 
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.LevelNeed;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,6 +25,8 @@ final class FieldRow<S, F extends FieldPath> {
     private boolean required;
     private @Nullable Object fallback;
     private String doc = "";
+    private int level = FeatureLevel.FIRST;
+    private @Nullable String subject;
 
     FieldRow(F field, FieldContent<S> content) {
         this.field = field;
@@ -56,6 +61,18 @@ final class FieldRow<S, F extends FieldPath> {
     FieldRow<S, F> lastInPlans() {
         lastInPlans = true;
         return this;
+    }
+
+    /** Refuses the field below a feature level, unless it is absent or has its default. */
+    FieldRow<S, F> since(int firstLevel) {
+        level = firstLevel;
+        return this;
+    }
+
+    /** As above. The refusal names the subject in place of the field's path. */
+    FieldRow<S, F> since(int firstLevel, String named) {
+        subject = named;
+        return since(firstLevel);
     }
 
     FieldRow<S, F> required() {
@@ -96,6 +113,15 @@ final class FieldRow<S, F extends FieldPath> {
         }
         if (present.test(spec)) {
             flattener.flatten(spec, path, texts);
+        }
+    }
+
+    void addNeeds(S spec, String prefix, List<LevelNeed> needs) {
+        Object value = present.test(spec) ? content.write(spec, "") : null;
+        if (value != null && !value.equals(fallback)) {
+            String path = prefix + "." + field.name();
+            needs.add(LevelNeed.ofField(path, subject == null ? path : subject, level));
+            content.addNeeds(spec, path, needs);
         }
     }
 }

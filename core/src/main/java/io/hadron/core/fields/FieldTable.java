@@ -1,5 +1,6 @@
 package io.hadron.core.fields;
 
+import io.hadron.core.model.LevelNeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -101,6 +102,10 @@ public final class FieldTable<S> implements FieldPath {
         rows.stream()
                 .sorted(Comparator.comparing(FieldRow::isLastInPlans))
                 .forEachOrdered(row -> row.flatten(spec, prefix, texts));
+    }
+
+    void addNeeds(S spec, String prefix, List<LevelNeed> needs) {
+        rows.forEach(row -> row.addNeeds(spec, prefix, needs));
     }
 
     private <T> FieldRow<S, Field<T>> single(Field<T> field, Getter<S, T> getter) {

@@ -7,6 +7,7 @@ import static io.hadron.core.fields.ValueType.number;
 import static io.hadron.core.fields.ValueType.oneOf;
 
 import io.hadron.core.model.Backoff;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.ObjectName;
@@ -34,6 +35,7 @@ public final class GroupFields {
                     .doc("Follows the group of this name at the source of a mirror.");
     public static final Field<Ordering> ORDERING =
             SPEC.defaulted("ordering", ORDERINGS, GroupSpec::ordering, Ordering.NONE)
+                    .since(FeatureLevel.IDS_KEYS_DELAYS, "ordering: key")
                     .doc("Whether the messages of a key keep their order.");
     public static final Field<OnFailure> ON_FAILURE =
             SPEC.defaulted(
@@ -87,6 +89,7 @@ public final class GroupFields {
                             oneOf(OpenTransactions.values(), OpenTransactions::text),
                             GroupSpec::openTransactions,
                             OpenTransactions.SKIP)
+                    .since(FeatureLevel.TRANSACTIONS, "openTransactions: wait")
                     .doc("Whether the group passes open transactions, or waits for them.");
 
     private GroupFields() {}

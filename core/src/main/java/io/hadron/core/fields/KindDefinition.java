@@ -3,6 +3,7 @@ package io.hadron.core.fields;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.ObjectRef;
@@ -11,6 +12,7 @@ import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.Spec;
 import io.hadron.core.model.StreamSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -60,5 +62,10 @@ public record KindDefinition<S extends Spec>(
     /** Adds the texts that a plan compares, by their paths. An empty text is an absent field. */
     public void flatten(Spec spec, Map<String, String> texts) {
         table.flatten(type.cast(spec), "spec", texts);
+    }
+
+    /** Adds the feature level of each field that the spec sets. */
+    public void addNeeds(Spec spec, List<LevelNeed> needs) {
+        table.addNeeds(type.cast(spec), "spec", needs);
     }
 }

@@ -4,6 +4,7 @@ import static io.hadron.core.fields.ValueType.SIZE;
 import static io.hadron.core.fields.ValueType.number;
 
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.ObjectRef;
 import java.util.Optional;
@@ -17,9 +18,11 @@ public final class NamespaceFields {
                     .doc("Limits for all streams of the namespace together.");
     public static final Field<Integer> QUOTA_PARTITIONS =
             QUOTA.optional("partitions", number(0, Integer.MAX_VALUE), NamespaceSpec::maxPartitions)
+                    .since(FeatureLevel.ACCESS, "a quota")
                     .doc("The most partitions.");
     public static final Field<DataSize> QUOTA_DISK =
             QUOTA.optional("disk", SIZE, NamespaceSpec::maxDisk)
+                    .since(FeatureLevel.TEAMS, "a disk quota")
                     .doc("The most bytes, for one copy of the records.");
 
     private NamespaceFields() {}

@@ -11,6 +11,7 @@ import static io.hadron.core.fields.ValueType.oneOf;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.Dedupe.IdKind;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.LocalRetention;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.MirrorSpec.Linked;
@@ -48,6 +49,7 @@ public final class StreamFields {
                             oneOf(StreamType.values(), StreamType::text),
                             StreamSpec::type,
                             StreamType.STANDARD)
+                    .since(FeatureLevel.IDS_KEYS_DELAYS, "type: OutTable")
                     .doc("An OutTable stream stores each id once. A change replaces the stream.");
     public static final Field<Integer> PARTITIONS =
             SPEC.optional(
@@ -74,6 +76,7 @@ public final class StreamFields {
     public static final FieldTable<LocalRetention> LOCAL =
             RETENTION
                     .section("local", Retention::local)
+                    .since(FeatureLevel.TIERING, "retention.local")
                     .doc("What stays on the nodes' disks. Older records move to the tier.");
     public static final Field<Duration> LOCAL_TIME =
             LOCAL.optional("time", AGE, LocalRetention::time)
@@ -84,6 +87,7 @@ public final class StreamFields {
     public static final Field<Boolean> COMPACT =
             RETENTION
                     .flag("compact", Retention::compact)
+                    .since(FeatureLevel.COMPACTION, "key compaction")
                     .doc("Keeps only the newest record of each key.");
     public static final Field<Duration> COMPACT_AFTER =
             RETENTION

@@ -82,8 +82,8 @@ public record GroupSpec(
 
     /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
     @Override
-    public String toString() {
-        return "GroupSpec[stream=%s, ordering=%s, delivery=%s, deadLetter=%s, start=%s, openTransactions=%s, onFailure=%s"
+    public String fingerprint() {
+        return ", spec=GroupSpec[stream=%s, ordering=%s, delivery=%s, deadLetter=%s, start=%s, openTransactions=%s, onFailure=%s"
                         .formatted(
                                 stream,
                                 ordering,

@@ -101,4 +101,10 @@ public record IssuerSpec(
         }
         return all;
     }
+
+    @Override
+    public String fingerprint() {
+        return ", spec=IssuerSpec[issuer=%s, audience=%s, roles=%s, keys=%s, authorities=%s, login=%s]"
+                .formatted(issuer, audience, roles, keys, authorities, login);
+    }
 }

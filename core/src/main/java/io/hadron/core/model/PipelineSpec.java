@@ -160,8 +160,8 @@ public record PipelineSpec(
 
     /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
     @Override
-    public String toString() {
-        return "PipelineSpec[input=%s, triggers=%s, maxParallel=%s, ordering=%s, start=%s"
+    public String fingerprint() {
+        return ", spec=PipelineSpec[input=%s, triggers=%s, maxParallel=%s, ordering=%s, start=%s"
                         .formatted(input, triggers, maxParallel, ordering, start)
                 + ", history=%s, deadLetter=%s, stages=%s, unique=%s, events=%s]"
                         .formatted(history, deadLetter, stages, unique, events)

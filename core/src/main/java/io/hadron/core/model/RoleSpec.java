@@ -150,4 +150,9 @@ public record RoleSpec(List<Rule> allow, ClusterRight cluster, Quota quota) impl
     public Kind kind() {
         return Kind.ROLE;
     }
+
+    @Override
+    public String fingerprint() {
+        return ", spec=RoleSpec[allow=%s, cluster=%s, quota=%s]".formatted(allow, cluster, quota);
+    }
 }

@@ -44,8 +44,8 @@ public record ScheduleSpec(Cron cron, String zone, ObjectName stream, String typ
 
     /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
     @Override
-    public String toString() {
-        return "ScheduleSpec[cron=%s, zone=%s, stream=%s, type=%s%s]"
+    public String fingerprint() {
+        return ", spec=ScheduleSpec[cron=%s, zone=%s, stream=%s, type=%s%s]"
                 .formatted(cron, zone, stream, type, mirror ? ", mirror" : "");
     }
 

@@ -29,7 +29,5 @@ public sealed interface Spec
      * Returns the spec's part in the fingerprint of a request. Fingerprints are stored, and all
      * builds must compute the same, so a new field may appear here only when it is set.
      */
-    default String fingerprint() {
-        return ", spec=" + this;
-    }
+    String fingerprint();
 }

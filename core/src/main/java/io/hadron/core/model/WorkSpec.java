@@ -258,4 +258,9 @@ public record WorkSpec(Kind kind, SortedMap<String, String> fields) implements S
                 : Optional.of(
                         new SpecReference(field, use, new ObjectRef(kind, self.namespace(), name)));
     }
+
+    @Override
+    public String fingerprint() {
+        return ", spec=WorkSpec[kind=%s, fields=%s]".formatted(kind, fields);
+    }
 }

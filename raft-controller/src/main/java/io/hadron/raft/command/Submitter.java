@@ -6,7 +6,7 @@ import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.controller.SubmitResult.Done;
 import io.hadron.core.cluster.controller.SubmitResult.Unavailable;
 import io.hadron.core.cluster.controller.SubmitResult.Unknown;
-import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.raft.ControllerMetrics;
 import io.hadron.raft.codec.CommandCodec;
 import io.hadron.raft.codec.OutcomeMessage;
@@ -71,14 +71,14 @@ public final class Submitter {
             MetadataCommand command, CompletionStage<MetadataView> fresh) {
         return fresh.handle(
                         (view, failure) -> {
-                            if (view != null && !AccessLevel.isTooNew(view, command)) {
+                            if (view != null && !FeatureLevelGate.isTooNew(view, command)) {
                                 return submit(command);
                             }
                             return CompletableFuture.<SubmitResult>completedFuture(
                                     view == null
                                             ? new Unavailable(
                                                     "no controller confirms the cluster's feature level")
-                                            : new Done(AccessLevel.refusal(view, command)));
+                                            : new Done(FeatureLevelGate.refusal(view, command)));
                         })
                 .thenCompose(result -> result);
     }

@@ -5,7 +5,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerMember;
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.controller.SubmitResult;
-import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ClusterController;
 import io.hadron.raft.ControllerConfig;
@@ -250,7 +250,7 @@ public final class RatisController implements ClusterController, MachineEvents {
 
     @Override
     public CompletionStage<SubmitResult> submit(MetadataCommand command) {
-        if (!AccessLevel.isTooNew(current(), command)) {
+        if (!FeatureLevelGate.isTooNew(current(), command)) {
             return submitter.submit(command);
         }
         return submitter.submitIfLevelAllows(command, fresh());

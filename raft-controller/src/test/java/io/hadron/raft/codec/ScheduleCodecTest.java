@@ -6,7 +6,7 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
-import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
@@ -81,7 +81,7 @@ class ScheduleCodecTest {
                             MetadataState.genesis(),
                             1,
                             new MetadataCommand.RaiseLevel(null, level, 0));
-            assertThat(AccessLevel.isTooNew(raised.state(), pause))
+            assertThat(FeatureLevelGate.isTooNew(raised.state(), pause))
                     .isEqualTo(level == FeatureLevel.WORKFLOWS);
         }
     }
@@ -104,6 +104,6 @@ class ScheduleCodecTest {
 
     @Test
     void noScheduleEntersTheLogOfOlderNodes() {
-        assertThat(AccessLevel.isTooNew(MetadataState.genesis(), APPLY)).isTrue();
+        assertThat(FeatureLevelGate.isTooNew(MetadataState.genesis(), APPLY)).isTrue();
     }
 }

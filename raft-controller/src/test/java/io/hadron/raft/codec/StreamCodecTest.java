@@ -6,7 +6,7 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
-import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.OffsetKind;
@@ -52,7 +52,7 @@ class StreamCodecTest {
         var document =
                 new DesiredObject(QualifiedName.parse("default/a"), Labels.NONE, spec, Origin.NONE);
         ChangeSet changes = ChangeSet.apply("", List.of(document), ChangeSet.Options.NONE);
-        return AccessLevel.isTooNew(
+        return FeatureLevelGate.isTooNew(
                 MetadataState.genesis(), MetadataCommand.ApplyChangeSet.of(changes, 0));
     }
 }

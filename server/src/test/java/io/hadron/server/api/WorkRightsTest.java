@@ -6,7 +6,7 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.Identity;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.machine.AccessLevel;
+import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.planner.OwnedObjects;
 import io.hadron.core.cluster.planner.Planner;
@@ -229,7 +229,9 @@ class WorkRightsTest {
                             List.of(new SourceFile("a.yaml", role("a", List.of(right)))),
                             NamespaceName.DEFAULT);
             ChangeSet changes = ChangeSet.apply("", parsed.documents(), ChangeSet.Options.NONE);
-            assertThat(AccessLevel.isTooNew(older, MetadataCommand.ApplyChangeSet.of(changes, 2)))
+            assertThat(
+                            FeatureLevelGate.isTooNew(
+                                    older, MetadataCommand.ApplyChangeSet.of(changes, 2)))
                     .isTrue();
             assertThat(Planner.plan(older, changes).problems())
                     .singleElement()

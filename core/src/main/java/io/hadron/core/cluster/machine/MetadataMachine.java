@@ -61,6 +61,10 @@ public final class MetadataMachine {
         MetadataEditor editor = new MetadataEditor(state, index);
         MetadataOutcome outcome =
                 switch (command) {
+                    case MetadataCommand early
+                            when early.levelNeed() != null
+                                    && FeatureLevelGate.isTooNew(state, early) ->
+                            FeatureLevelGate.refusal(state, early);
                     case RegisterNode request -> new NodeApplier(state, editor).apply(request);
                     case NodeStarted started -> new NodeApplier(state, editor).apply(started);
                     case NodesLost lost -> new NodeApplier(state, editor).apply(lost);
@@ -81,21 +85,13 @@ public final class MetadataMachine {
                     case MetadataCommand.PauseSchedule pause ->
                             PauseApplier.apply(state, editor, pause);
                     case RaiseStarts starts -> StartApplier.apply(editor, starts);
-                    case TierCommand early when AccessLevel.isTooNew(state, early) ->
-                            AccessLevel.refusal(state, early);
                     case TierCommand tier -> new TierApplier(state, editor).apply(tier);
                     case RaiseLevel raise -> new LevelApplier(state, editor).apply(raise);
                     case AllocateProducerIds request -> apply(editor, request);
                     case ConfirmPurges confirmed -> apply(editor, confirmed);
                     case AccessCommand access -> apply(state, editor, access);
-                    case HealCommand early when AccessLevel.isTooNew(state, early) ->
-                            AccessLevel.refusal(state, early);
                     case HealCommand heal -> new HealApplier(state, editor, heal).apply();
-                    case DormancyCommand early when AccessLevel.isTooNew(state, early) ->
-                            AccessLevel.refusal(state, early);
                     case DormancyCommand dormancy -> new DormancyApplier(editor).apply(dormancy);
-                    case MirrorCommand early when AccessLevel.isTooNew(state, early) ->
-                            AccessLevel.refusal(state, early);
                     case MirrorCommand.Report report ->
                             new MirrorReports(state, editor, report).apply();
                     case MirrorCommand.Promote promote ->
@@ -111,9 +107,6 @@ public final class MetadataMachine {
 
     private static MetadataOutcome apply(
             MetadataState state, MetadataEditor editor, AccessCommand command) {
-        if (AccessLevel.isTooNew(state, command)) {
-            return AccessLevel.refusal(state, command);
-        }
         AccessEdits edits = new AccessEdits(state, editor);
         return switch (command) {
             case AccessCommand.CreateToken create -> new TokenApplier(editor, edits).apply(create);

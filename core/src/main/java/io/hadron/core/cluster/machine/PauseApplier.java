@@ -20,9 +20,6 @@ final class PauseApplier {
 
     static MetadataOutcome apply(
             MetadataState state, MetadataEditor editor, PauseSchedule command) {
-        if (AccessLevel.isTooNew(state, command)) {
-            return AccessLevel.refusal(state, command);
-        }
         ObjectRef ref = ObjectRef.of(Kind.SCHEDULE, command.name());
         if (!(state.object(ref) instanceof ScheduleInfo now)) {
             return AccessEdits.rejected(

@@ -4,7 +4,6 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.state.AccessLimits;
 import io.hadron.core.model.BuiltInRoles;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectRef;
@@ -77,7 +76,6 @@ public final class AccessRelations {
                         RoleSpec.MAX_PATTERNS);
             } else if (change.spec() instanceof IssuerSpec issuer) {
                 checkRolesOf(change, issuer);
-                checkKeysOf(change, issuer);
             } else if (change.ref().kind() == Kind.ROLE) {
                 deleted.add(change.ref().name());
             }
@@ -125,19 +123,6 @@ public final class AccessRelations {
                                 role.target().name(),
                                 hints++ < MAX_HINTS ? roleNames() : List.of()));
             }
-        }
-    }
-
-    private void checkKeysOf(PlannedChange issuer, IssuerSpec spec) {
-        if (IssuerSpec.isKeySet(spec.keys()) && state.featureLevel() < FeatureLevel.TEAMS) {
-            problems.add(
-                    new Problem(
-                            ProblemCode.NOT_AVAILABLE_YET,
-                            issuer.origin().of("spec.keys"),
-                            issuer.ref()
-                                    + ": a key set in the document needs feature level "
-                                    + FeatureLevel.TEAMS,
-                            "raise the level with: hadron cluster upgrade"));
         }
     }
 

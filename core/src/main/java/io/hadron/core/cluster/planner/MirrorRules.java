@@ -1,6 +1,5 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.GroupSpec;
@@ -16,21 +15,11 @@ import io.hadron.core.model.WorkSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for the field {@code mirror} of one object. */
 public final class MirrorRules {
     private MirrorRules() {}
-
-    /** Returns true if the change set names a link or a mirror. */
-    public static boolean areUsedBy(ChangeSet changes) {
-        return changes.objects().stream().anyMatch(MirrorRules::areUsedBy)
-                || Stream.concat(
-                                changes.deletes().stream(),
-                                changes.options().allowDataLoss().stream())
-                        .anyMatch(ref -> ref.kind() == Kind.LINK);
-    }
 
     static boolean areUsedBy(DesiredObject wish) {
         return wish.spec() instanceof LinkSpec
@@ -40,7 +29,7 @@ public final class MirrorRules {
     }
 
     /** Returns true for a following pipeline, schedule or connector. */
-    public static boolean followsWorkflow(DesiredObject wish) {
+    static boolean followsWorkflow(DesiredObject wish) {
         return wish.spec().follows() && wish.ref().kind() != Kind.GROUP;
     }
 

@@ -9,16 +9,14 @@ import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.Placement;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.Dedupe;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.ObjectRef;
-import io.hadron.core.model.OpenTransactions;
-import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Place;
@@ -39,10 +37,8 @@ import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Skips;
 import io.hadron.core.model.Spec;
 import io.hadron.core.model.StreamSpec;
-import io.hadron.core.model.StreamType;
 import io.hadron.core.model.WorkDefaults;
 import io.hadron.core.model.WorkSpec;
-import io.hadron.core.model.WorkerLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,13 +65,13 @@ final class ObjectPlanner {
 
     PlannedChange plan(DesiredObject wish) {
         SchemaObject now = state.object(wish.ref());
-        if (MirrorRules.areUsedBy(wish)) {
-            requireLevel(wish, "kind", "mirroring", FeatureLevel.MIRRORS);
-        } else if (MirrorRules.followsWorkflow(wish)) {
-            requireLevel(wish, "spec.mirror", "mirror: true", FeatureLevel.SURVIVAL);
+        for (LevelNeed need : DocumentLevels.above(state.featureLevel(), wish)) {
+            problem(
+                    ProblemCode.NOT_AVAILABLE_YET,
+                    wish.origin().of(need.field()),
+                    wish.ref() + ": " + need.text(),
+                    "raise the level with: hadron cluster upgrade");
         }
-        KafkaLevel.field(wish)
-                .ifPresent(field -> requireLevel(wish, field, field, FeatureLevel.FROM_KAFKA));
         MirrorRules.removal(wish, now).ifPresent(problems::add);
         Target target =
                 switch (wish.spec()) {
@@ -83,20 +79,10 @@ final class ObjectPlanner {
                     case WorkSpec work -> workTarget(wish, work, (WorkInfo) now);
                     case Spec complete -> new Target(wish.labels(), complete);
                 };
-        check(wish);
-        return now == null ? create(wish, target) : change(wish, now, target);
-    }
-
-    private void check(DesiredObject wish) {
-        switch (wish.spec()) {
-            case StreamSpec _, WorkSpec _, LinkSpec _ -> {}
-            case NamespaceSpec namespace -> checkNamespace(wish, namespace);
-            case GroupSpec group -> checkGroup(wish, group);
-            case PipelineSpec pipeline -> checkPipeline(wish, pipeline);
-            case RoleSpec role -> checkRole(wish, role);
-            case ScheduleSpec _ -> requireKind(wish, "a schedule");
-            case IssuerSpec _ -> requireKind(wish, "an issuer");
+        if (wish.spec() instanceof PipelineSpec pipeline) {
+            problems.addAll(StageRules.problems(wish, pipeline));
         }
+        return now == null ? create(wish, target) : change(wish, now, target);
     }
 
     Optional<PlannedChange> planDelete(ObjectRef ref) {
@@ -197,22 +183,6 @@ final class ObjectPlanner {
         }
     }
 
-    private void checkNamespace(DesiredObject wish, NamespaceSpec spec) {
-        if (spec.maxPartitions() != null) {
-            requireLevel(wish, "spec.quota.partitions", "a quota", FeatureLevel.ACCESS);
-        }
-        if (spec.maxDisk() != null) {
-            requireLevel(wish, "spec.quota.disk", "a disk quota", FeatureLevel.TEAMS);
-        }
-    }
-
-    private void checkRole(DesiredObject wish, RoleSpec spec) {
-        requireKind(wish, "a role");
-        spec.rightForWorkers()
-                .map(verb -> "the right " + verb.text())
-                .ifPresent(right -> requireLevel(wish, "spec.allow", right, FeatureLevel.WORKERS));
-    }
-
     private Target streamTarget(
             DesiredObject wish, StreamSpec given, @Nullable StreamInfo existing) {
         // A stream of another type or origin is replaced, and inherits nothing.
@@ -232,15 +202,6 @@ final class ObjectPlanner {
                                         ? Placement.defaultReplicas(state)
                                         : now.spec().replicas());
         spec = MirrorRules.followed(wish, now, spec, problems);
-        if (spec.type() == StreamType.OUT_TABLE) {
-            requireLevel(wish, "spec.type", "type: OutTable", FeatureLevel.IDS_KEYS_DELAYS);
-        }
-        if (spec.retention().compact()) {
-            requireLevel(wish, "spec.retention.compact", "key compaction", FeatureLevel.COMPACTION);
-        }
-        if (spec.retention().isTiered()) {
-            requireLevel(wish, TierRules.LOCAL, "retention.local", FeatureLevel.TIERING);
-        }
         StreamSpec before = now == null ? null : now.spec();
         spec =
                 CompactionRules.remembered(
@@ -305,24 +266,7 @@ final class ObjectPlanner {
         }
     }
 
-    private void checkGroup(DesiredObject wish, GroupSpec spec) {
-        if (spec.ordering() != Ordering.NONE) {
-            requireLevel(wish, "spec.ordering", "ordering: key", FeatureLevel.IDS_KEYS_DELAYS);
-        }
-        if (spec.openTransactions() != OpenTransactions.SKIP) {
-            requireLevel(
-                    wish,
-                    "spec.openTransactions",
-                    "openTransactions: wait",
-                    FeatureLevel.TRANSACTIONS);
-        }
-    }
-
     private Target workTarget(DesiredObject wish, WorkSpec given, @Nullable WorkInfo now) {
-        requireKind(wish, "this kind");
-        if (WorkerLevel.isNeeded(given)) {
-            requireLevel(wish, "spec", "a setting of this document", FeatureLevel.TEAMS);
-        }
         WorkSpec spec =
                 WorkDefaults.resolve(
                         state.featureLevel(),
@@ -358,18 +302,6 @@ final class ObjectPlanner {
         return new Target(wish.labels(), spec);
     }
 
-    private void checkPipeline(DesiredObject wish, PipelineSpec spec) {
-        requireKind(wish, "a pipeline");
-        if (spec.needsOutcomes()) {
-            String field = WorkflowRules.firstFieldOfOutcomes(spec);
-            requireLevel(wish, field, field, FeatureLevel.OUTCOMES);
-        } else if (spec.isWorkflow()) {
-            String field = WorkflowRules.firstField(spec);
-            requireLevel(wish, field, "a workflow (" + field + ")", FeatureLevel.WORKFLOWS);
-        }
-        problems.addAll(StageRules.problems(wish, spec));
-    }
-
     private List<String> lossOfChange(SchemaObject now, Target target) {
         List<String> losses = new ArrayList<>();
         if (now instanceof StreamInfo stream && target instanceof Target(_, StreamSpec next)) {
@@ -399,20 +331,6 @@ final class ObjectPlanner {
             case PipelineInfo _ ->
                     List.of("the pipeline's open instances and its history are lost");
         };
-    }
-
-    private void requireKind(DesiredObject wish, String what) {
-        requireLevel(wish, "kind", what, wish.ref().kind().level());
-    }
-
-    private void requireLevel(DesiredObject wish, String field, String what, int level) {
-        if (state.featureLevel() < level) {
-            problem(
-                    ProblemCode.NOT_AVAILABLE_YET,
-                    wish.origin().of(field),
-                    wish.ref() + ": " + what + " needs feature level " + level,
-                    "raise the level with: hadron cluster upgrade");
-        }
     }
 
     private void problem(ProblemCode code, Place place, String message, String advice) {

@@ -3,7 +3,6 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.model.CodeRef;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
@@ -79,14 +78,7 @@ final class WorkRelations {
 
     private void checkJob(ObjectRef sink, WorkSpec job) {
         checkReferences(sink, job);
-        if (state.featureLevel() < FeatureLevel.TEAMS) {
-            problems.add(
-                    new Problem(
-                            ProblemCode.NOT_AVAILABLE_YET,
-                            after.place(sink, "job"),
-                            sink + ": the sink job needs feature level " + FeatureLevel.TEAMS,
-                            "raise the level with: hadron cluster upgrade"));
-        } else if (sink.name().length() > MAX_JOB_PREFIX) {
+        if (sink.name().length() > MAX_JOB_PREFIX) {
             after.refuse(
                     sink,
                     "job",

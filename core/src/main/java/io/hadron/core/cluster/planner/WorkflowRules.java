@@ -1,6 +1,5 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.EventRules;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.ProblemCode;
@@ -21,12 +20,6 @@ public final class WorkflowRules {
     WorkflowRules(PipelineSpec spec, StageRules rules) {
         this.spec = spec;
         this.rules = rules;
-    }
-
-    public static boolean areUsedBy(ChangeSet changes) {
-        return changes.objects().stream()
-                .anyMatch(object ->
-                        object.spec() instanceof PipelineSpec pipeline && pipeline.isWorkflow());
     }
 
     /** Returns the path of a field that makes the pipeline a workflow. */

@@ -143,6 +143,6 @@ class DormancyTest {
 
     @Test
     void theCommandsStayOutOfTheLogOfAnOlderCluster() {
-        assertThat(AccessLevel.isTooNew(new ClusterRig().scene.state, mark(first()))).isTrue();
+        assertThat(FeatureLevelGate.isTooNew(new ClusterRig().scene.state, mark(first()))).isTrue();
     }
 }

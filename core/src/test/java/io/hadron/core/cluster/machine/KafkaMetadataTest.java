@@ -83,11 +83,11 @@ class KafkaMetadataTest {
         var commands =
                 changes.stream().map(it -> MetadataCommand.ApplyChangeSet.of(it, 1)).toList();
         for (MetadataCommand command : commands) {
-            assertThat(AccessLevel.isTooNew(state, command)).isTrue();
-            assertThat(AccessLevel.refusal(state, command).toString()).contains("level 10");
+            assertThat(FeatureLevelGate.isTooNew(state, command)).isTrue();
+            assertThat(FeatureLevelGate.refusal(state, command).toString()).contains("level 10");
         }
         raise(FeatureLevel.KAFKA);
-        assertThat(commands).noneMatch(command -> AccessLevel.isTooNew(state, command));
+        assertThat(commands).noneMatch(command -> FeatureLevelGate.isTooNew(state, command));
         run(commands.getFirst());
         assertThat(state.stream(LONG)).isNotNull();
     }

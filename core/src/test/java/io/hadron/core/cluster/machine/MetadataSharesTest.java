@@ -100,7 +100,7 @@ class MetadataSharesTest {
                         Labels.NONE,
                         new NamespaceSpec(null, DataSize.ofMib(1)),
                         Origin.NONE);
-        assertThat(AccessLevel.isTooNew(scene.state, Wishes.apply("", quota)))
+        assertThat(FeatureLevelGate.isTooNew(scene.state, Wishes.apply("", quota)))
                 .isEqualTo(level < FeatureLevel.TEAMS);
     }
 

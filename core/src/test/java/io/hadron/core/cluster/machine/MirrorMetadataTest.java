@@ -96,8 +96,8 @@ class MirrorMetadataTest {
                                 Wishes.delete("", "Link/eu"),
                                 promotion("orders"),
                                 new MirrorCommand.Report(List.of(), 1)))
-                .allMatch(command -> AccessLevel.isTooNew(MetadataState.genesis(), command))
-                .noneMatch(command -> AccessLevel.isTooNew(state, command));
+                .allMatch(command -> FeatureLevelGate.isTooNew(MetadataState.genesis(), command))
+                .noneMatch(command -> FeatureLevelGate.isTooNew(state, command));
     }
 
     @Test

@@ -228,7 +228,7 @@ class TierMetadataTest {
                         keep(TIERED),
                         new AdvanceTier(List.of()),
                         new TierCommand.SetIdentity(Wishes.STORE))) {
-            assertThat(AccessLevel.isTooNew(old.state, command)).isTrue();
+            assertThat(FeatureLevelGate.isTooNew(old.state, command)).isTrue();
             assertThat(old.refused(command)).containsExactly(ProblemCode.NOT_AVAILABLE_YET);
         }
     }

@@ -43,27 +43,29 @@ class WorkDocumentsTest {
             var allowing =
                     command(ChangeSet.apply("", List.of(), ChangeSet.Options.NONE.allowing(refs)));
             assertThat(
-                            AccessLevel.isTooNew(
+                            FeatureLevelGate.isTooNew(
                                     state,
                                     command(ChangeSet.deletion("", refs, ChangeSet.Options.NONE))))
                     .isTrue();
-            assertThat(AccessLevel.isTooNew(state, allowing)).isTrue();
-            assertThat(AccessLevel.refusal(state, allowing).toString())
+            assertThat(FeatureLevelGate.isTooNew(state, allowing)).isTrue();
+            assertThat(FeatureLevelGate.refusal(state, allowing).toString())
                     .contains("level 9", "cluster upgrade");
         }
-        assertThat(AccessLevel.isTooNew(state, jobs(1, JOB))).isTrue();
+        assertThat(FeatureLevelGate.isTooNew(state, jobs(1, JOB))).isTrue();
     }
 
     @Test
     void newSettingsStayOutOfTheLogThatOlderNodesWouldApply() {
         start(FeatureLevel.TEAMS - 1);
-        assertThat(AccessLevel.isTooNew(state, jobs(1, JOB))).isFalse();
+        assertThat(FeatureLevelGate.isTooNew(state, jobs(1, JOB))).isFalse();
         for (WorkSpec spec :
                 List.of(
                         JOB.with(WorkerLevel.FIELD, WorkerLevel.VALUE),
                         JOB.with(Skips.FIELD, "0123456789abcdef"))) {
-            assertThat(AccessLevel.isTooNew(state, jobs(1, spec))).isTrue();
-            assertThat(AccessLevel.refusal(state, jobs(1, spec))).asString().contains("level 15");
+            assertThat(FeatureLevelGate.isTooNew(state, jobs(1, spec))).isTrue();
+            assertThat(FeatureLevelGate.refusal(state, jobs(1, spec)))
+                    .asString()
+                    .contains("level 15");
         }
     }
 
