@@ -3,26 +3,19 @@ package io.hadron.client.internal.consume;
 import com.google.protobuf.MessageLite;
 import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Lane;
-import io.hadron.client.internal.cluster.LeaderSeeker;
+import io.hadron.client.internal.cluster.LeaderChannel;
 import io.hadron.client.internal.cluster.Route;
 import io.hadron.client.internal.cluster.StreamName;
-import io.hadron.client.internal.net.ChannelHandler;
-import io.hadron.client.internal.net.Frame;
-import io.hadron.client.internal.net.ReplyHandler;
-import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a session open at the leader of one partition, and opens a new one when it ends. Runs on
- * the event loop.
+ * The channel of a consumer or reader. It opens a new session when one ends. Runs on the event
+ * loop.
  */
-abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
-        implements LeaderSeeker.Seeking {
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+abstract class PartitionChannel<S extends PartitionChannel.LeaderSession> extends LeaderChannel<S> {
 
     /** The consumer or reader of the channel. */
     interface Owner {
@@ -36,32 +29,19 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
         void end(HadronException why);
     }
 
-    /** One channel on one connection. */
-    interface LeaderSession extends ChannelHandler {
-        void channel(long id);
-
-        /** Ends the session from this side, which then counts as lost. */
-        void abandon(HadronException why);
-
+    /** A session that its owner can close. */
+    interface LeaderSession extends Session {
         void close();
-    }
-
-    @FunctionalInterface
-    interface Greeting {
-        void read(Frame answer) throws FrameException;
     }
 
     private final Owner owner;
     private final ReceivedMessage.Source source;
-    private final LeaderSeeker leader;
-    private @Nullable S session;
     private boolean opening;
-    private boolean closed;
 
     PartitionChannel(Owner owner, StreamName stream, int partition) {
+        super(owner.lane(), stream, partition);
         this.owner = owner;
         this.source = new ReceivedMessage.Source(stream.toString(), partition);
-        this.leader = new LeaderSeeker(owner.lane(), stream, partition, this);
     }
 
     /** Called when a new session works. */
@@ -126,23 +106,6 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
     }
 
     /**
-     * The old leader normally ends the session itself. If it does not answer, this side ends it.
-     */
-    @Override
-    public final void moved(Route from) {
-        S current = session;
-        if (current != null) {
-            owner.lane().later(LeaderSeeker.GRACE_MS, () -> abandon(current, from));
-        }
-    }
-
-    private void abandon(S silent, Route from) {
-        if (silent.equals(session)) {
-            silent.abandon(LeaderSeeker.silent(from));
-        }
-    }
-
-    /**
      * Asks the leader for a session. The caller passes a refusal to {@link #notOpened}, or starts
      * again.
      */
@@ -154,20 +117,16 @@ abstract class PartitionChannel<S extends PartitionChannel.LeaderSession>
             Greeting greeting,
             Consumer<HadronException> refused) {
         opening = true;
-        ReplyHandler reply =
-                new ReplyHandler() {
-                    @Override
-                    public void replied(Frame frame) throws FrameException {
-                        greeting.read(frame);
-                        adopt(next);
-                    }
-
-                    @Override
-                    public void failed(HadronException error) {
-                        refused.accept(error);
-                    }
-                };
-        next.channel(route.connection().open(method, request, TIMEOUT, reply, next));
+        request(
+                route,
+                method,
+                request,
+                next,
+                frame -> {
+                    greeting.read(frame);
+                    adopt(next);
+                },
+                refused);
     }
 
     private void adopt(S next) {

@@ -2,20 +2,15 @@ package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Calls;
-import io.hadron.client.internal.cluster.Lane;
-import io.hadron.client.internal.cluster.LeaderSeeker;
+import io.hadron.client.internal.cluster.LeaderChannel;
 import io.hadron.client.internal.cluster.Route;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Failures;
-import io.hadron.client.internal.net.Frame;
-import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.PipelineHead;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.proto.wire.StageOpened;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,30 +19,23 @@ import org.jspecify.annotations.Nullable;
  * Keeps a worker's channel to one partition open: finds the leader, and opens a new session when
  * one ends. Runs on the event loop.
  */
-final class StageChannel implements LeaderSeeker.Seeking {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+final class StageChannel extends LeaderChannel<StageSession> {
     private static final long ABSENT_MS = 1_000;
 
     private final StageChannels worker;
     private final PipelineHead pipeline;
     private final int partition;
-    private final LeaderSeeker leader;
-    private final Lane lane;
     private final BegunTasks begun = new BegunTasks();
-    private @Nullable StageSession session;
     private boolean open;
     private boolean lackedStage;
     private @Nullable HadronException noStage;
     private boolean draining;
-    private boolean closed;
 
     StageChannel(StageChannels worker, PipelineHead pipeline, int partition) {
+        super(worker.settings().lane(), StreamName.parse(pipeline.getInput()), partition);
         this.worker = worker;
         this.pipeline = pipeline;
         this.partition = partition;
-        this.lane = worker.settings().lane();
-        this.leader =
-                new LeaderSeeker(lane, StreamName.parse(pipeline.getInput()), partition, this);
     }
 
     void start() {
@@ -91,34 +79,25 @@ final class StageChannel implements LeaderSeeker.Seeking {
                         worker, pipeline, partition, route.connection(), begun, this::lost);
         Consumer<StageOpened> resume = begun.resumeWith(next, request);
         session = next;
-        next.channel(
-                route.connection()
-                        .open(
-                                Method.STAGE_OPEN,
-                                request.build(),
-                                TIMEOUT,
-                                new ReplyHandler() {
-                                    @Override
-                                    public void replied(Frame frame) throws FrameException {
-                                        StageOpened opened = frame.header(StageOpened.parser());
-                                        next.resumes(opened.getResumes());
-                                        if (draining) {
-                                            next.drain();
-                                        }
-                                        resume.accept(opened);
-                                        worker.owner.opened(next, opened.getPulls());
-                                        open = true;
-                                        noStage = null;
-                                        leader.worked();
-                                        worker.opened();
-                                    }
-
-                                    @Override
-                                    public void failed(HadronException error) {
-                                        next.ended(error);
-                                    }
-                                },
-                                next));
+        request(
+                route,
+                Method.STAGE_OPEN,
+                request.build(),
+                next,
+                frame -> {
+                    StageOpened opened = frame.header(StageOpened.parser());
+                    next.resumes(opened.getResumes());
+                    if (draining) {
+                        next.drain();
+                    }
+                    resume.accept(opened);
+                    worker.owner.opened(next, opened.getPulls());
+                    open = true;
+                    noStage = null;
+                    leader.worked();
+                    worker.opened();
+                },
+                next::ended);
     }
 
     private void lost(StageSession ended, HadronException why) {
@@ -186,17 +165,6 @@ final class StageChannel implements LeaderSeeker.Seeking {
     private void findAgain() {
         worker.find();
         lane.later(ABSENT_MS, leader::seek);
-    }
-
-    /**
-     * The old leader normally ends the session itself. If it does not answer, this side ends it.
-     */
-    @Override
-    public void moved(Route from) {
-        StageSession current = session;
-        if (current != null) {
-            lane.later(LeaderSeeker.GRACE_MS, () -> current.abandon(LeaderSeeker.silent(from)));
-        }
     }
 
     /** Asks for no further tasks. The channel still follows its leader for the begun ones. */

@@ -5,7 +5,7 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.internal.cluster.Calls;
-import io.hadron.client.internal.net.ChannelHandler;
+import io.hadron.client.internal.cluster.LeaderChannel;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Frame;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * resumes them. Reports that are ready at the same time share a request. Runs on the event loop,
  * unless noted.
  */
-final class StageSession implements ChannelHandler {
+final class StageSession implements LeaderChannel.Session {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int REQUEST_BYTES = 512 << 10;
     private static final int REQUEST_REPORTS = 1_024;
@@ -133,7 +133,8 @@ final class StageSession implements ChannelHandler {
         this.onEnd = onEnd;
     }
 
-    void channel(long id) {
+    @Override
+    public void channel(long id) {
         channel = id;
     }
 
@@ -379,7 +380,8 @@ final class StageSession implements ChannelHandler {
     }
 
     /** Ends the session from this side. */
-    void abandon(HadronException why) {
+    @Override
+    public void abandon(HadronException why) {
         if (!isEnded()) {
             connection.closeChannel(channel, TIMEOUT, () -> {});
             ended(why);
