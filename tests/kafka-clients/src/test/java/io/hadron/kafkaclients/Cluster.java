@@ -8,19 +8,18 @@ import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.fixtures.node.RealNode;
+import io.hadron.fixtures.node.RealNodes;
 import io.hadron.launch.FileTrees;
 import io.hadron.launch.Jvm;
-import io.hadron.launch.LocalPorts;
-import io.hadron.launch.NodeCommand;
-import io.hadron.launch.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import org.awaitility.Awaitility;
 
 /**
@@ -31,60 +30,56 @@ final class Cluster implements AutoCloseable {
 
     private final Path data = Files.createTempDirectory("hadron-kafka-clients");
     private final Path logs;
-    private final Map<Integer, NodeCommand> commands = new TreeMap<>();
-    private final Map<Integer, NodeProcess> nodes = new TreeMap<>();
-    private final List<String> addresses = new ArrayList<>();
-    private final List<String> brokers = new ArrayList<>();
+    private final RealNodes nodes = new RealNodes(data);
+    private final Set<RealNode> running = new HashSet<>();
 
     /** Prepares the nodes; {@link #heal} starts them. */
     Cluster(String name) throws IOException {
         logs = Scene.emptyFolder(name);
         for (int id = 1; id <= NODES; id++) {
-            String node = "node-" + id;
-            int port = LocalPorts.free();
-            int kafkaPort = LocalPorts.free();
-            NodeCommand command =
-                    NodeCommand.java(Jvm.frugalFlags("-Xmx512m"), Jvm.ownClasses())
-                            .dev(data.resolve(node), port, 0)
-                            .arguments(
-                                    "--kafka-port", Integer.toString(kafkaPort), "--end-with-input")
-                            .clearSettings()
-                            .set("HADRON_NODE_ID", node)
-                            .set("HADRON_CLUSTER_SECRET", "a secret for tests only")
-                            .set("HADRON_CONTROLLER_PORT", Integer.toString(LocalPorts.free()))
-                            .set("HADRON_PEER_PORT", Integer.toString(LocalPorts.free()))
+            RealNode node =
+                    nodes.add()
+                            .jvmFlags(Jvm.frugalFlags("-Xmx512m"))
+                            .withKafka()
                             .set("HADRON_KAFKA_AUTO_CREATE", "false")
-                            .errors(
-                                    ProcessBuilder.Redirect.appendTo(
-                                            logs.resolve(node + ".log").toFile()));
-            if (id > 1) {
-                // Each node waits for the id of the one before, so that ids match names.
-                command.arguments("--after", data + "/node-" + (id - 1) + "/node.properties");
-                command.set("HADRON_CLUSTER_JOIN", String.join(",", addresses));
+                            .logTo(logs.resolve("node-" + id + ".log"));
+            List<String> words =
+                    new ArrayList<>(
+                            List.of(
+                                    "dev",
+                                    "--data",
+                                    node.data().toString(),
+                                    "--port",
+                                    Integer.toString(node.port()),
+                                    "--http-port",
+                                    "0",
+                                    "--kafka-port",
+                                    node.setting("HADRON_KAFKA_PORT"),
+                                    "--end-with-input"));
+            if (id > 1) { // Each node waits for the id of the one before, so that ids match names.
+                words.addAll(List.of("--after", nodes.node(id - 1).data() + "/node.properties"));
             }
-            commands.put(id, command);
-            addresses.add("127.0.0.1:" + port);
-            brokers.add("127.0.0.1:" + kafkaPort);
+            node.command(words.toArray(String[]::new));
         }
     }
 
     String url() {
-        return "hadron://" + String.join(",", addresses);
+        return "hadron://" + nodes.addresses();
     }
 
     String brokers() {
-        return String.join(",", brokers);
+        return nodes.kafkaAddresses();
     }
 
     /** Starts the nodes that do not run, and waits until all replicas are in sync. */
     void heal() throws IOException, InterruptedException {
-        for (int id = 1; id <= NODES; id++) {
-            if (!nodes.containsKey(id)) {
-                nodes.put(id, commands.get(id).start("node-" + id));
+        for (RealNode node : nodes.all()) {
+            if (running.add(node)) {
+                node.begin();
             }
         }
-        for (NodeProcess node : nodes.values()) {
-            node.awaitReady(Scene.PATIENCE);
+        for (RealNode node : nodes.all()) {
+            node.awaitReady();
         }
         try (HadronClient client = connect()) {
             Awaitility.await()
@@ -103,13 +98,14 @@ final class Cluster implements AutoCloseable {
 
     /** Sends SIGKILL to a node. */
     void kill(int id) {
-        assertThat(nodes).as("nodes before the kill").hasSize(NODES);
-        nodes.remove(id).kill();
+        assertThat(running).as("nodes before the kill").hasSize(NODES);
+        running.remove(nodes.node(id));
+        nodes.node(id).kill();
     }
 
     /** Fails if a node has ended by itself. The next {@link #heal} starts that node. */
     void checkRuns() {
-        assertThat(nodes.values().removeIf(node -> !node.isAlive()))
+        assertThat(running.removeIf(node -> !node.isAlive()))
                 .withFailMessage("a node has ended by itself; see %s", logs)
                 .isFalse();
     }
@@ -138,7 +134,7 @@ final class Cluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        nodes.values().forEach(NodeProcess::kill);
+        nodes.close();
         FileTrees.delete(data);
     }
 }

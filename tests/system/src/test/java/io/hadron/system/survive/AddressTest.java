@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,6 +2,7 @@ package io.hadron.system.survive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;

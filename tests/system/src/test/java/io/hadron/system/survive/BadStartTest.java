@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.proto.ErrorCode;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -11,6 +11,7 @@ import io.hadron.client.Message;
 import io.hadron.client.Outcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.Jvm;
 import java.io.File;
 import java.io.IOException;

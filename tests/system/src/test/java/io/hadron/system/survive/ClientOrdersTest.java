@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.LocalPorts;
 import io.hadron.operations.Json;
 import io.hadron.system.clients.Client;

@@ -12,6 +12,7 @@ import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.fixtures.disk.JournalFrame;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.FileTrees;
 import io.hadron.proto.ErrorCode;
 import java.io.IOException;

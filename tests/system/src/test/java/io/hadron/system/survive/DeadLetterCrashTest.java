@@ -9,6 +9,7 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
+import io.hadron.fixtures.node.RealNode;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;

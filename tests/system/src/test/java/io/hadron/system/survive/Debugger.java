@@ -8,6 +8,7 @@ import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -11,6 +11,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.Receipt;
 import io.hadron.fixtures.disk.DiskAssumptions;
 import io.hadron.fixtures.disk.SmallDisk;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;

@@ -7,6 +7,7 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Outcome;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

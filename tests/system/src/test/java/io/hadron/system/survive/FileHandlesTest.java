@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.client.HadronClient;
 import io.hadron.fixtures.disk.DiskAssumptions;
 import io.hadron.fixtures.disk.SyncFault;
+import io.hadron.fixtures.node.RealNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

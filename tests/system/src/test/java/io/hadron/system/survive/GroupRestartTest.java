@@ -11,6 +11,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Verdict;
 import java.nio.file.Path;

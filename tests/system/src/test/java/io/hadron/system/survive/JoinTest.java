@@ -9,6 +9,7 @@ import io.hadron.client.admin.ClusterStatus;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.server.cluster.JoinClient;
 import io.hadron.server.cluster.JoinException;
 import io.hadron.server.config.HostPort;

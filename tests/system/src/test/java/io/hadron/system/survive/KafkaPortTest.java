@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.Jvm;
 import io.hadron.launch.LocalPorts;
 import io.hadron.launch.NodeCommand;

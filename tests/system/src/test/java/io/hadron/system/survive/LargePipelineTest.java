@@ -12,6 +12,7 @@ import io.hadron.client.StageOutcome;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.InstanceFilter;
+import io.hadron.fixtures.node.RealNode;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;

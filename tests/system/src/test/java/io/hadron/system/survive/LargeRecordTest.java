@@ -13,6 +13,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.fixtures.node.RealNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

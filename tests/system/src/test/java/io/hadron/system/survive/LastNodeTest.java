@@ -6,6 +6,7 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.admin.AuditEntry;
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.client.Consumer;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

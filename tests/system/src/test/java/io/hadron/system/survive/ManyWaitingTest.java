@@ -4,6 +4,7 @@ import static io.hadron.system.survive.WaitingOrders.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;

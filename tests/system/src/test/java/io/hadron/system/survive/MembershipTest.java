@@ -10,6 +10,7 @@ import io.hadron.client.admin.AuditEntry;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;

@@ -3,6 +3,7 @@ package io.hadron.system.survive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.frame.Method;

@@ -5,24 +5,18 @@ import static org.awaitility.Awaitility.await;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.launch.LocalPorts;
+import io.hadron.fixtures.node.RealNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/** Nodes of one cluster, each a process of its own on loopback. The first has the index 1. */
-final class RealCluster implements AutoCloseable {
-    static final String SECRET = "a secret for tests only";
-
-    private final Path folder;
-    private final List<RealNode> nodes = new ArrayList<>();
+/** Node processes, with a client that waits for their state. */
+final class RealCluster extends RealNodes {
 
     RealCluster(Path folder) {
-        this.folder = folder;
+        super(folder);
     }
 
     /** Starts a new cluster; ids of nodes are their indexes. */
@@ -33,44 +27,6 @@ final class RealCluster implements AutoCloseable {
         }
         cluster.awaitVoters(count);
         return cluster;
-    }
-
-    /** One more, not started yet: it joins through all that there are, or founds the cluster. */
-    RealNode add() {
-        int index = nodes.size() + 1;
-        RealNode node = new RealNode(folder.resolve("node-" + index));
-        node.command(
-                "start",
-                "--data",
-                node.data().toString(),
-                "--port",
-                Integer.toString(node.port()),
-                "--http-port",
-                "0");
-        node.set("HADRON_NODE_ID", "node-" + index)
-                .set("HADRON_CLUSTER_SECRET", SECRET)
-                .set("HADRON_CONTROLLER_PORT", Integer.toString(LocalPorts.free()))
-                .set("HADRON_PEER_PORT", Integer.toString(LocalPorts.free()));
-        if (!nodes.isEmpty()) {
-            node.set("HADRON_CLUSTER_JOIN", addresses());
-        }
-        nodes.add(node);
-        return node;
-    }
-
-    String addresses() {
-        return nodes.stream()
-                .map(node -> "127.0.0.1:" + node.port())
-                .collect(Collectors.joining(","));
-    }
-
-    /** The node with this index. */
-    RealNode node(int index) {
-        return nodes.get(index - 1);
-    }
-
-    int size() {
-        return nodes.size();
     }
 
     HadronClient connect() {
@@ -146,22 +102,5 @@ final class RealCluster implements AutoCloseable {
                         .partitions()
                         .get(partition)
                         .leader());
-    }
-
-    /** What all of them printed. */
-    String logs() {
-        StringBuilder text = new StringBuilder();
-        for (RealNode node : nodes) {
-            text.append("=== ").append(node.data().getFileName()).append('\n');
-            text.append(node.log()).append('\n');
-        }
-        return text.toString();
-    }
-
-    @Override
-    public void close() {
-        for (RealNode node : nodes) {
-            node.close();
-        }
     }
 }

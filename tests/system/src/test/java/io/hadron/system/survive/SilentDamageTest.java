@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

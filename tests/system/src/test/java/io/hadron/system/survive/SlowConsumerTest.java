@@ -11,6 +11,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.frame.FrameException;

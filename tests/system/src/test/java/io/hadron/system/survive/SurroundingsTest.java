@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

@@ -8,6 +8,7 @@ import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Receipt;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.hadron.system.survive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.node.RealNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

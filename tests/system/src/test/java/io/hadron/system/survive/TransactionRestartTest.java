@@ -11,6 +11,7 @@ import io.hadron.client.Transaction;
 import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.fixtures.node.RealNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;

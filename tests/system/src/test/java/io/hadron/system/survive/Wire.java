@@ -2,6 +2,7 @@ package io.hadron.system.survive;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;

@@ -2,119 +2,42 @@ package io.hadron.system.tier;
 
 import static io.hadron.server.fixture.InProcessBroker.PATIENCE;
 import static io.hadron.server.fixture.InProcessBroker.unchecked;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.HadronClient;
 import io.hadron.fixtures.disk.LoopDisk;
+import io.hadron.fixtures.node.RealNode;
+import io.hadron.fixtures.node.RealNodes;
 import io.hadron.fixtures.s3.MinioServer;
 import io.hadron.launch.FileTrees;
 import io.hadron.launch.Jvm;
-import io.hadron.launch.LocalPorts;
-import io.hadron.launch.NodeCommand;
-import io.hadron.launch.NodeProcess;
 import io.hadron.objectstore.ObjectStore.Entry;
 import io.hadron.objectstore.SharedBucket;
 import io.hadron.operations.Call;
 import io.hadron.server.fixture.InProcessBroker;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/**
- * Three node processes with small disks, heaps of 256 MiB, and a tier in MinIO. Nodes count from 0.
- */
+/** Three node processes with small disks, heaps of 256 MiB, and a tier in MinIO. */
 final class MinioCluster extends InProcessBroker implements Call {
     private static final String URL = "s3://bucket/tier";
     private static final Path LOGS = Path.of("target", "tier-nodes");
 
-    final List<Node> nodes = new ArrayList<>();
+    RealNodes nodes;
     CountingProxy proxy;
 
     /** The tier, without the proxy. */
     SharedBucket bucket;
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
-    private Path keys;
-
-    final class Node {
-        final Path data;
-        private final String name = "node-" + nodes.size();
-        private final Map<String, Integer> ports = new HashMap<>();
-        private NodeProcess process;
-
-        Node(Path data) {
-            this.data = data;
-            List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER", "KAFKA")
-                    .forEach(port -> ports.put(port, LocalPorts.free()));
-        }
-
-        String address(String port) {
-            return "127.0.0.1:" + ports.get(port);
-        }
-
-        void start() throws IOException, InterruptedException {
-            List<String> flags = Jvm.flags("@../../packaging/jvm/server.args", "-Xmx256m");
-            NodeCommand command =
-                    NodeCommand.java(flags, Jvm.ownClasses())
-                            .arguments("start", "--id", name, "--data", data.toString())
-                            .clearSettings()
-                            .set("HADRON_CLUSTER_SECRET", "the-secret-of-a-cluster-in-a-test")
-                            .set("HADRON_CLUSTER_JOIN", addresses("LISTEN", node -> node != this))
-                            .set("HADRON_SECURITY_MODE", "mixed")
-                            .set("HADRON_KAFKA_ENABLED", "true")
-                            .set("HADRON_TIER_URL", URL)
-                            .set("HADRON_TIER_ENDPOINT", proxy.url())
-                            .set("HADRON_TIER_CREDENTIALS", keys.toString())
-                            .errors(
-                                    ProcessBuilder.Redirect.appendTo(
-                                            LOGS.resolve(name + ".log").toFile()));
-            ports.forEach(
-                    (port, number) -> command.set("HADRON_" + port + "_PORT", number.toString()));
-            process = command.start(name);
-            // A node that starts beside a publisher at full speed gets little of two processors.
-            process.awaitReady(PATIENCE.multipliedBy(3));
-        }
-
-        void kill() throws InterruptedException {
-            if (process != null) {
-                process.kill();
-                process.awaitExit(PATIENCE);
-            }
-        }
-
-        boolean isAlive() {
-            return process.isAlive();
-        }
-
-        /** Returns the bytes that this process has received from the other nodes. */
-        long receivedBytes() throws IOException {
-            try (InputStream page =
-                    URI.create("http://" + address("ADMIN") + "/metrics").toURL().openStream()) {
-                return (long)
-                        new String(page.readAllBytes(), UTF_8)
-                                .lines()
-                                .filter(line ->
-                                        line.startsWith("hadron_peer_bytes")
-                                                && line.contains("\"in\""))
-                                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
-                                .sum();
-            }
-        }
-    }
 
     /** The caller closes the cluster even if this fails. */
     void start(Path folder, long diskBytes) throws IOException, InterruptedException {
@@ -123,7 +46,7 @@ final class MinioCluster extends InProcessBroker implements Call {
         Files.createDirectories(LOGS);
         MinioServer minio = own(new MinioServer(folder.resolve("minio")));
         proxy = own(new CountingProxy(minio.port()));
-        keys = MinioServer.credentials(folder.resolve("keys"));
+        Path keys = MinioServer.credentials(folder.resolve("keys"));
         bucket =
                 own(
                         new SharedBucket(
@@ -139,16 +62,24 @@ final class MinioCluster extends InProcessBroker implements Call {
                                         "true",
                                         "HOME",
                                         folder.toString())));
-        for (int i = 0; i < 3; i++) {
-            Node node =
-                    new Node(
-                            own(LoopDisk.make(folder, "disk-" + i, diskBytes))
-                                    .root()
-                                    .resolve("data"));
-            nodes.add(node);
-            parts.push(node::kill);
-            node.start();
+        nodes = new RealNodes(folder);
+        for (int i = 1; i <= 3; i++) {
+            Path data = own(LoopDisk.make(folder, "disk-" + i, diskBytes)).root().resolve("data");
+            own(nodes.add(data))
+                    .jvmFlags(Jvm.flags("@../../packaging/jvm/server.args", "-Xmx256m"))
+                    .withKafka()
+                    .logTo(LOGS.resolve("node-" + i + ".log"))
+                    .set("HADRON_SECURITY_MODE", "mixed")
+                    .set("HADRON_TIER_URL", URL)
+                    .set("HADRON_TIER_ENDPOINT", proxy.url())
+                    .set("HADRON_TIER_CREDENTIALS", keys.toString())
+                    .start();
         }
+        // The founder must join the others when it has lost its disk.
+        nodes.node(1)
+                .set(
+                        "HADRON_CLUSTER_JOIN",
+                        nodes.node(2).address() + "," + nodes.node(3).address());
         awaitWhole();
     }
 
@@ -168,22 +99,15 @@ final class MinioCluster extends InProcessBroker implements Call {
                                         && status.groups().troubles().isEmpty());
     }
 
-    Node at(String address) {
-        return nodes.stream()
-                .filter(node -> node.address("LISTEN").equals(address))
+    RealNode at(String address) {
+        return nodes.all().stream()
+                .filter(node -> node.address().equals(address))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private String addresses(String port, Predicate<Node> wanted) {
-        return nodes.stream()
-                .filter(wanted)
-                .map(node -> node.address(port))
-                .collect(Collectors.joining(","));
-    }
-
     String bootstrap() {
-        return addresses("KAFKA", _ -> true);
+        return nodes.kafkaAddresses();
     }
 
     /** Returns the first thousand packs. */
@@ -205,7 +129,7 @@ final class MinioCluster extends InProcessBroker implements Call {
 
     @Override
     public String url() {
-        return "hadron://" + addresses("LISTEN", _ -> true);
+        return "hadron://" + nodes.addresses();
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.TierCalls;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.FileTrees;
 import io.hadron.objectstore.ObjectStore.Entry;
 import io.hadron.operations.tier.TierVerification;
@@ -85,7 +86,7 @@ class TierBarsTest {
         for (int kill = 1; kill <= KILLS; kill++) {
             long due = TOTAL_MIB * PER_MIB * kill / (KILLS + 1);
             patiently().forever().until(() -> records.published() >= due || publishing.isDone());
-            MinioCluster.Node leader = cluster.at(leader(kill % PARTITIONS).address());
+            RealNode leader = cluster.at(leader(kill % PARTITIONS).address());
             leader.kill();
             leader.start();
         }
@@ -117,7 +118,7 @@ class TierBarsTest {
 
     @AfterEach
     void noNodeHasEnded() {
-        assertThat(cluster.nodes).allMatch(MinioCluster.Node::isAlive);
+        assertThat(cluster.nodes.all()).allMatch(RealNode::isAlive);
     }
 
     /** Runs first, while the caches are empty. */
@@ -247,15 +248,21 @@ class TierBarsTest {
     @Order(6)
     void aReplacedNodeCopiesOnlyTheLocalRecords() throws Exception {
         var leader = leader(0);
-        MinioCluster.Node node = cluster.at(leader.address());
+        RealNode node = cluster.at(leader.address());
         node.kill();
-        FileTrees.delete(node.data);
+        FileTrees.delete(node.data());
         node.start();
         patiently()
                 .ignoreExceptions()
                 .until(() -> cluster.admin().removeNode(leader.leader(), false).isEmpty());
         cluster.awaitWhole();
-        long mib = (node.receivedBytes() >> 20) / PARTITIONS;
+        long received =
+                (long)
+                        node.metrics(line ->
+                                        line.startsWith("hadron_peer_bytes")
+                                                && line.contains("\"in\""))
+                                .sum();
+        long mib = (received >> 20) / PARTITIONS;
         print(
                 "a replaced node has copied %d MiB per partition, with a local.size of %d MiB",
                 mib, LOCAL_MIB);
