@@ -299,10 +299,6 @@ public final class BuiltInTypes {
         return ALL.stream().filter(type -> type.field().equals(field)).map(BuiltIn::name).toList();
     }
 
-    public static boolean contains(String name) {
-        return ALL.stream().anyMatch(type -> type.name().equals(name));
-    }
-
     static @Nullable BuiltIn find(String field, String name) {
         return ALL.stream()
                 .filter(type -> type.field().equals(field) && type.name().equals(name))

@@ -17,8 +17,6 @@ public final class AccessTokens {
     /** The longest token that a node reads. Signed tokens can be this large. */
     public static final int MAX_BYTES = 16 << 10;
 
-    public static final int HASH_BYTES = 32;
-
     private static final int RANDOM_BYTES = 32;
 
     private AccessTokens() {}

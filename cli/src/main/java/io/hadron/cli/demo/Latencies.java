@@ -34,14 +34,6 @@ final class Latencies {
         end(record);
     }
 
-    /**
-     * Returns the longest span in which no record ended. Ignores spans that were over before the
-     * given time. Returns an empty span if there is none.
-     */
-    Span longestGapAfter(long nanos) {
-        return longestGapAfter(nanos, record -> true);
-    }
-
     /** Does the same for some of the records. */
     Span longestGapAfter(long nanos, IntPredicate records) {
         long[] ends =

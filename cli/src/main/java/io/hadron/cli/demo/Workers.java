@@ -100,11 +100,6 @@ final class Workers implements AutoCloseable {
         return duplicates.get();
     }
 
-    /** Returns the number of failures that the client reported and recovered from. */
-    long errors() {
-        return errors.get();
-    }
-
     List<Long> handledByWorker() {
         return List.of(handled).stream().map(AtomicLong::get).toList();
     }

@@ -40,13 +40,6 @@ public final class Progress implements AutoCloseable {
         draw(err, done, note, now);
     }
 
-    /** Updates the progress and redraws at once. */
-    public void show(long done, String note) {
-        if (err != null) {
-            draw(err, done, note, System.nanoTime());
-        }
-    }
-
     private void draw(PrintStream to, long done, String note, long now) {
         drawn = true;
         drawnNanos = now;

@@ -351,10 +351,6 @@ final class DeliveryChannel {
         unsent.clear();
     }
 
-    boolean isClosed() {
-        return closed;
-    }
-
     Caller caller() {
         return feed.caller();
     }

@@ -3,7 +3,6 @@ package io.hadron.control.log;
 import io.hadron.storage.StateVisitor;
 import io.hadron.storage.Store;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,16 +17,6 @@ public interface StoredState {
     /** Visits the keys with this prefix, in ascending order. */
     void forEach(byte[] prefix, StateVisitor visitor);
 
-    /** Visits the keys from one up to, but without, another, in ascending order. */
-    default void forEach(byte[] from, byte[] to, StateVisitor visitor) {
-        forEach(
-                new byte[0],
-                (key, value) ->
-                        Arrays.compareUnsigned(key, from) < 0
-                                || (Arrays.compareUnsigned(key, to) < 0
-                                        && visitor.visit(key, value)));
-    }
-
     /** The state on disk. Every call may block. */
     static StoredState onDisk(Store store, long group) {
         return new StoredState() {
@@ -39,11 +28,6 @@ public interface StoredState {
             @Override
             public void forEach(byte[] prefix, StateVisitor visitor) {
                 store.forEachState(group, prefix, visitor);
-            }
-
-            @Override
-            public void forEach(byte[] from, byte[] to, StateVisitor visitor) {
-                store.forEachState(group, from, to, visitor);
             }
         };
     }

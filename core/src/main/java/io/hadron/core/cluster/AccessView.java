@@ -9,7 +9,6 @@ import io.hadron.core.model.TokenHash;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.core.model.UserInfo;
 import java.util.Collection;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +31,6 @@ public interface AccessView {
     @Nullable IssuerInfo issuer(String name);
 
     Collection<IssuerInfo> issuers();
-
-    /** The issuers with this {@code iss}. They differ in their audience. */
-    default List<IssuerInfo> issuersAt(String url) {
-        return issuers().stream().filter(issuer -> issuer.spec().issuer().equals(url)).toList();
-    }
 
     @Nullable UserInfo user(String name);
 

@@ -227,24 +227,7 @@ public record ControlGroup(
     public ControlGroup withUnsure(List<NodeId> nodes) {
         return nodes.equals(unsure)
                 ? this
-                : new ControlGroup(
-                        id,
-                        kind,
-                        stream,
-                        partition,
-                        replicas,
-                        leader,
-                        term,
-                        establishedTerm,
-                        establishedReplicas,
-                        learners,
-                        caughtUp,
-                        leaving,
-                        losses,
-                        dormant,
-                        start,
-                        tier,
-                        nodes);
+                : inSameTerm(leaving, losses, dormant, start, tier, nodes);
     }
 
     /**
@@ -269,6 +252,41 @@ public record ControlGroup(
      */
     public ControlGroup withoutLeaving(NodeId node) {
         List<NodeId> left = leaving.stream().filter(n -> !n.equals(node)).toList();
+        return inSameTerm(left, losses, dormant, start, tier, unsure);
+    }
+
+    /** Records that the current term follows a loss, if the feature level can store that. */
+    public ControlGroup afterLoss(int featureLevel, long timeMs) {
+        return featureLevel < FeatureLevel.SURVIVAL
+                ? this
+                : inSameTerm(leaving, LogLoss.add(losses, term, timeMs), null, start, tier, unsure);
+    }
+
+    /** Sets or removes the mark of a dormant partition, within the same term. */
+    public ControlGroup withDormant(@Nullable DormantMark mark) {
+        return inSameTerm(leaving, losses, mark, start, tier, unsure);
+    }
+
+    public ControlGroup withStart(long offset) {
+        return inSameTerm(leaving, losses, dormant, offset, tier, unsure);
+    }
+
+    public ControlGroup withTier(@Nullable TierRow row) {
+        return inSameTerm(leaving, losses, dormant, start, row, unsure);
+    }
+
+    /** Whether the tier holds records of this partition that are not deleted. */
+    public boolean hasPacks() {
+        return tier != null && tier.hasPacks();
+    }
+
+    private ControlGroup inSameTerm(
+            List<NodeId> left,
+            List<LogLoss> lost,
+            @Nullable DormantMark mark,
+            long newStart,
+            @Nullable TierRow row,
+            List<NodeId> doubting) {
         return new ControlGroup(
                 id,
                 kind,
@@ -282,75 +300,11 @@ public record ControlGroup(
                 learners,
                 caughtUp,
                 left,
-                losses,
-                dormant,
-                start,
-                tier,
-                unsure);
-    }
-
-    /** Records that the current term follows a loss, if the feature level can store that. */
-    public ControlGroup afterLoss(int featureLevel, long timeMs) {
-        return featureLevel < FeatureLevel.SURVIVAL
-                ? this
-                : new ControlGroup(
-                        id,
-                        kind,
-                        stream,
-                        partition,
-                        replicas,
-                        leader,
-                        term,
-                        establishedTerm,
-                        establishedReplicas,
-                        learners,
-                        caughtUp,
-                        leaving,
-                        LogLoss.add(losses, term, timeMs),
-                        null,
-                        start,
-                        tier,
-                        unsure);
-    }
-
-    /** Sets or removes the mark of a dormant partition, within the same term. */
-    public ControlGroup withDormant(@Nullable DormantMark mark) {
-        return inSameTerm(mark, start, tier);
-    }
-
-    public ControlGroup withStart(long offset) {
-        return inSameTerm(dormant, offset, tier);
-    }
-
-    public ControlGroup withTier(@Nullable TierRow row) {
-        return inSameTerm(dormant, start, row);
-    }
-
-    /** Whether the tier holds records of this partition that are not deleted. */
-    public boolean hasPacks() {
-        return tier != null && tier.hasPacks();
-    }
-
-    private ControlGroup inSameTerm(
-            @Nullable DormantMark mark, long newStart, @Nullable TierRow row) {
-        return new ControlGroup(
-                id,
-                kind,
-                stream,
-                partition,
-                replicas,
-                leader,
-                term,
-                establishedTerm,
-                establishedReplicas,
-                learners,
-                caughtUp,
-                leaving,
-                losses,
+                lost,
                 mark,
                 newStart,
                 row,
-                unsure);
+                doubting);
     }
 
     public boolean isDormant() {

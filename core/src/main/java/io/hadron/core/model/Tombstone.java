@@ -32,12 +32,6 @@ public record Tombstone(
         pending = Collections.unmodifiableSortedSet(new TreeSet<>(pending));
     }
 
-    /** Creates the tombstone of an object that has no files in the tier. */
-    public Tombstone(
-            ObjectId id, ObjectRef ref, ObjectId stream, long deletedMs, SortedSet<Purge> pending) {
-        this(id, ref, stream, deletedMs, pending, 0, 0, 0);
-    }
-
     public Tombstone withPending(SortedSet<Purge> left) {
         return new Tombstone(id, ref, stream, deletedMs, left, tierPasses, tierEmptiedMs, tierTag);
     }

@@ -118,10 +118,6 @@ public record WorkSpec(Kind kind, SortedMap<String, String> fields) implements S
         return get("endpoint");
     }
 
-    public @Nullable String region() {
-        return get("region");
-    }
-
     /**
      * The stream that is read: the input of a sink, or the stream of a source inside the cluster.
      */

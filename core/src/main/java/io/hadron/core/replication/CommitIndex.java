@@ -106,10 +106,6 @@ public final class CommitIndex {
         return termStart;
     }
 
-    public ReplicaSet set() {
-        return set;
-    }
-
     @Override
     public String toString() {
         return set.members() + "=" + Arrays.toString(ends) + " from " + termStart;

@@ -56,16 +56,6 @@ public final class Follower extends ActiveRole {
         return term;
     }
 
-    /** Returns the leader of the term, or null if it is not known yet. */
-    public @Nullable NodeId leader() {
-        return leader;
-    }
-
-    /** Returns the end of the log prefix that was found equal to the leader's log in this term. */
-    public long verifiedEnd() {
-        return verifiedEnd;
-    }
-
     void leaderIs(NodeId named) {
         Invariant.check(
                 leader == null || leader.equals(named),

@@ -33,8 +33,4 @@ public record ReplicaState(
             throw new IllegalArgumentException("last term starts beyond the log end " + endOffset);
         }
     }
-
-    public LogSummary summary() {
-        return new LogSummary(terms.lastTerm(), endOffset);
-    }
 }

@@ -3,7 +3,6 @@ package io.hadron.operations.data;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.ReaderBuilder;
-import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Call;
 import io.hadron.operations.OperationFailure;
@@ -34,19 +33,6 @@ public final class Backlog {
         this.stream = stream;
         this.ends = new TreeMap<>(ends);
         this.patience = patience;
-    }
-
-    /**
-     * Passes the records of all partitions to {@code wantsMore}, until they end or it returns
-     * false.
-     */
-    public static void read(Call call, String stream, StartAt start, Predicate<Message> wantsMore) {
-        read(
-                call,
-                stream,
-                call.client().reader(stream).from(start),
-                call.admin().offsets(stream, start),
-                wantsMore);
     }
 
     /** Like the method above, but only for some partitions. */

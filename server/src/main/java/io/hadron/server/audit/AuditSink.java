@@ -3,7 +3,6 @@ package io.hadron.server.audit;
 /** Takes audit events. Any thread; never blocks. Callers need not limit their rate. */
 @FunctionalInterface
 public interface AuditSink {
-    AuditSink NONE = _ -> {};
 
     void record(AuditEvent event);
 }

@@ -178,10 +178,6 @@ public final class InboundBudget {
             }
         }
 
-        long held() {
-            return held.get();
-        }
-
         private boolean hasRoom(long bytes) {
             long now = held.get();
             return now == 0 || now + bytes <= ceiling(accountLimit, bytes);

@@ -99,16 +99,6 @@ final class PeerFrameWriter {
         output.accept(out);
     }
 
-    /** Drops the current frame. */
-    void release() {
-        if (head != null) {
-            head.release();
-            head = null;
-        }
-        payloads.forEach(Payload::release);
-        payloads.clear();
-    }
-
     /** Fills in the prefix of a frame. */
     private void seal(ByteBuf frame, int kind, long payload) {
         traffic.sent(frame.writerIndex() + payload);

@@ -40,22 +40,7 @@ public final class TierCalls {
             @Nullable Local local,
             String trouble,
             String problem,
-            List<Damage> lost) {
-        public Partition(
-                long group,
-                String stream,
-                int index,
-                long first,
-                long tierEnd,
-                long tierBytes,
-                @Nullable Local local,
-                String trouble,
-                String problem) {
-            this(
-                    group, stream, index, first, tierEnd, tierBytes, local, trouble, problem,
-                    List.of());
-        }
-    }
+            List<Damage> lost) {}
 
     /**
      * The log on the leader's disk.

@@ -67,10 +67,6 @@ final class HeldBatch {
         return view.sizeBytes();
     }
 
-    boolean isControl() {
-        return view.isControl();
-    }
-
     int leaderEpoch() {
         return view.leaderEpoch();
     }

@@ -52,10 +52,6 @@ final class BatchMemory {
         return batchBytes;
     }
 
-    long limit() {
-        return limit;
-    }
-
     long usedBytes() {
         lock.lock();
         try {

@@ -346,10 +346,6 @@ public final class ReplicaTier implements PartitionTier {
         return LostIdRecall.due(partition, this, beganInTier);
     }
 
-    PackPresenceCheck presence() {
-        return presence;
-    }
-
     @Override
     public TierSettings.Times times() {
         return node == null ? TierSettings.Times.DEFAULT : node.settings().times();

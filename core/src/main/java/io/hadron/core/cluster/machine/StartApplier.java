@@ -13,8 +13,7 @@ import java.util.List;
  * Raises the starts of partitions. Only the current term may do so: a leader reads the start once,
  * and after a loss an older leader's offsets may name other records.
  */
-final class StartApplier {
-    private StartApplier() {}
+record StartApplier() {
 
     static MetadataOutcome apply(MetadataEditor editor, RaiseStarts command) {
         List<ControlGroupId> accepted = new ArrayList<>();

@@ -21,22 +21,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts or refuses the orders of operators. */
-final class OrderDecider {
-    private final PipelineState state;
-    private final OpenLogRecord record;
-    private final MachineClock clock;
-    private final AttemptDecider attempts;
-
-    OrderDecider(
-            PipelineState state,
-            OpenLogRecord record,
-            MachineClock clock,
-            AttemptDecider attempts) {
-        this.attempts = attempts;
-        this.state = state;
-        this.record = record;
-        this.clock = clock;
-    }
+record OrderDecider(
+        PipelineState state, OpenLogRecord record, MachineClock clock, AttemptDecider attempts) {
 
     void pause(PipelineInput.SetPaused input) {
         if (state.require(input.pipeline()).isPaused() != input.paused()) {

@@ -17,16 +17,7 @@ import io.hadron.core.pipeline.state.PipelineState;
 import java.util.List;
 
 /** Decides the entries for the events of the input, and for the ends of their delays. */
-final class StartDecider {
-    private final PipelineState state;
-    private final OpenLogRecord record;
-    private final MachineClock clock;
-
-    StartDecider(PipelineState state, OpenLogRecord record, MachineClock clock) {
-        this.state = state;
-        this.record = record;
-        this.clock = clock;
-    }
+record StartDecider(PipelineState state, OpenLogRecord record, MachineClock clock) {
 
     /** The new position and the events are one entry, so a crash repeats or skips no event. */
     void read(PipelineInput.RangeRead range, long driverMs) {

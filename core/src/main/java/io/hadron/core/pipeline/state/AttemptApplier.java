@@ -19,14 +19,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 
 /** Applies the entries that begin and end the attempts at a stage. */
-final class AttemptApplier {
-    private final PayloadTable payloads;
-    private final OutputLanes outputs;
-
-    AttemptApplier(PayloadTable payloads, OutputLanes outputs) {
-        this.payloads = payloads;
-        this.outputs = outputs;
-    }
+record AttemptApplier(PayloadTable payloads, OutputLanes outputs) {
 
     void taken(PartitionPipeline pipeline, Taken entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.READY);

@@ -20,18 +20,7 @@ final class InstanceRowCodec {
         out.writeSigned(instance.graph.key);
         out.writeSigned(instance.keyHash);
         writer.blobs().accept(instance.root);
-        PipelineLogCodec.numbers(
-                out,
-                SnapshotEnums.PHASES.indexOf(instance.phase),
-                instance.run,
-                instance.hops,
-                instance.startedMs,
-                instance.timeMs,
-                instance.before + 1);
-        EventIdentity.write(out, instance.identity);
-        out.writeFlag(instance.inKeyQueue);
-        out.writeFlag(instance.truncated);
-        out.writeFlag(instance.flow != null);
+        writeHeader(out, instance);
         if (instance.flow != null) {
             writer.flow(instance.flow);
             PipelineLogCodec.numbers(out, instance.flow.wants, instance.flow.wakeMs);
@@ -54,15 +43,7 @@ final class InstanceRowCodec {
         }
         PipelineInstance instance =
                 new PipelineInstance(offset, graph, in.readSigned(), reader.blobs().get());
-        instance.phase = EntryEnums.read(in, SnapshotEnums.PHASES);
-        instance.run = in.readInt();
-        instance.hops = (short) in.readInt();
-        instance.startedMs = in.readNumber();
-        instance.timeMs = in.readNumber();
-        instance.before = in.readNumber() - 1;
-        instance.identity = EventIdentity.read(in);
-        instance.inKeyQueue = in.readFlag();
-        instance.truncated = in.readFlag();
+        readHeader(in, instance);
         if (in.readFlag()) {
             instance.flow = reader.flow();
             instance.flow.wants = (char) in.readInt();
@@ -77,6 +58,37 @@ final class InstanceRowCodec {
             instance.flow.listBytes = InstancePacking.listBytes(instance);
         }
         return instance;
+    }
+
+    /**
+     * Writes the fields that rows and copies share. The last flag tells whether a workflow follows.
+     */
+    static void writeHeader(ByteWriter out, PipelineInstance instance) {
+        PipelineLogCodec.numbers(
+                out,
+                SnapshotEnums.PHASES.indexOf(instance.phase),
+                instance.run,
+                instance.hops,
+                instance.startedMs,
+                instance.timeMs,
+                instance.before + 1);
+        EventIdentity.write(out, instance.identity);
+        out.writeFlag(instance.inKeyQueue);
+        out.writeFlag(instance.truncated);
+        out.writeFlag(instance.flow != null);
+    }
+
+    /** Reads those fields, without the last flag. */
+    static void readHeader(ByteReader in, PipelineInstance instance) {
+        instance.phase = EntryEnums.read(in, SnapshotEnums.PHASES);
+        instance.run = in.readInt();
+        instance.hops = (short) in.readInt();
+        instance.startedMs = in.readNumber();
+        instance.timeMs = in.readNumber();
+        instance.before = in.readNumber() - 1;
+        instance.identity = EventIdentity.read(in);
+        instance.inKeyQueue = in.readFlag();
+        instance.truncated = in.readFlag();
     }
 
     private static String text(ByteReader in) {

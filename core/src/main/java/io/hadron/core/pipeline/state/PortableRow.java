@@ -4,7 +4,6 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.pipeline.model.EntryEnums;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
@@ -71,18 +70,7 @@ public final class PortableRow {
             out.writeSigned(instance.graph.copyKey());
             out.writeSigned(instance.keyHash);
             blobs.accept(instance.root);
-            PipelineLogCodec.numbers(
-                    out,
-                    SnapshotEnums.PHASES.indexOf(instance.phase),
-                    instance.run,
-                    instance.hops,
-                    instance.startedMs,
-                    instance.timeMs,
-                    instance.before + 1);
-            EventIdentity.write(out, instance.identity);
-            out.writeFlag(instance.inKeyQueue);
-            out.writeFlag(instance.truncated);
-            out.writeFlag(instance.flow != null);
+            InstanceRowCodec.writeHeader(out, instance);
             PipelineInstance unpacked = PackedInstance.readable(instance);
             WorkflowCodec.Writer writer =
                     new WorkflowCodec.Writer(out, out::writeText, blobs, true);
@@ -103,15 +91,7 @@ public final class PortableRow {
         }
         PipelineInstance instance =
                 new PipelineInstance(offset, graph, in.readSigned(), payloads.get());
-        instance.phase = EntryEnums.read(in, SnapshotEnums.PHASES);
-        instance.run = in.readInt();
-        instance.hops = (short) in.readInt();
-        instance.startedMs = in.readNumber();
-        instance.timeMs = in.readNumber();
-        instance.before = in.readNumber() - 1;
-        instance.identity = EventIdentity.read(in);
-        instance.inKeyQueue = in.readFlag();
-        instance.truncated = in.readFlag();
+        InstanceRowCodec.readHeader(in, instance);
         WorkflowCodec.Reader reader =
                 new WorkflowCodec.Reader(in, () -> in.readText().intern(), payloads, true);
         instance.flow = in.readFlag() ? reader.flow() : null;

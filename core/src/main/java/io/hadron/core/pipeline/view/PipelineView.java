@@ -173,7 +173,7 @@ public final class PipelineView {
 
     /** Returns the ranges below the head that are still to be read: the end by the first offset. */
     public SortedMap<Long, Long> undecided() {
-        return Collections.unmodifiableSortedMap(pipeline.input.undecided());
+        return pipeline.input.undecided();
     }
 
     /** Returns the next offsets of instances that are open or have unplaced outputs, ascending. */
@@ -190,9 +190,7 @@ public final class PipelineView {
 
     /** See {@code PipelineProgress.keyIds}. */
     public Map<Long, Long> keyIds() {
-        return pipeline.keyIds().isEmpty()
-                ? Map.of(0L, pipeline.id.value())
-                : Collections.unmodifiableMap(pipeline.keyIds());
+        return pipeline.keyIds().isEmpty() ? Map.of(0L, pipeline.id.value()) : pipeline.keyIds();
     }
 
     /** Returns the key of a stage, or null if the instance is unknown. */

@@ -15,7 +15,6 @@ import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -56,7 +55,7 @@ public final class PipelinesView {
 
     /** Returns the ids of all pipelines, ascending. */
     public Set<ObjectId> ids() {
-        return Collections.unmodifiableSet(state.pipelines().keySet());
+        return state.pipelines().keySet();
     }
 
     /** Returns a pipeline, or null if it does not exist. */

@@ -9,7 +9,6 @@ import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.state.OfferedEvents;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.LongUnaryOperator;
@@ -91,7 +90,7 @@ public final class StrayEventsView {
     }
 
     public SortedMap<Integer, EventOfferPosition> sources() {
-        return Collections.unmodifiableSortedMap(pipeline.strays().sources());
+        return pipeline.strays().sources();
     }
 
     public SeenInputPrefix sight(int source) {

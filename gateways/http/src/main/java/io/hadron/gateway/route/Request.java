@@ -153,11 +153,6 @@ public final class Request implements Call {
         }
     }
 
-    /** Fills a record from the body, as {@link Json#read} does. */
-    public <R extends Record> R json(Class<R> type) {
-        return Json.read(json(), type);
-    }
-
     /** Parses the body. A failure does not quote it, since it may hold a password. */
     public JsonNode json() {
         String text = text();

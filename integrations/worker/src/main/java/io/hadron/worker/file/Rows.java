@@ -26,7 +26,6 @@ final class Rows {
     private final @Nullable CsvSource csv;
     private final int largest;
     private boolean warned;
-    private long furthestLine;
 
     Rows(RowForm form, String path, LineReader lines, long header, int largest) {
         this.form = form;
@@ -63,11 +62,6 @@ final class Rows {
         } catch (IOException e) {
             throw unreadable(e);
         }
-    }
-
-    /** True if a wrong quote has made the reader take lines beyond the last row from its stream. */
-    boolean isAhead() {
-        return lines.line() < furthestLine;
     }
 
     /** Passes over input that an earlier turn has stored. Returns false at the end. */
@@ -144,7 +138,6 @@ final class Rows {
                 return tooLong(rows.position(), cause);
             }
             if (rows.isPastHeader() && e.getCause() instanceof CsvSource.Malformed cause) {
-                furthestLine = Math.max(furthestLine, lines.line());
                 return row(rows.position(), Event.record(key, rows.passRow()), cause.getMessage());
             }
             throw fatal(String.valueOf(e.getMessage()), e);

@@ -32,24 +32,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 /** Admits new nodes that know the cluster secret. On virtual threads. */
-final class JoinAnswers {
+record JoinAnswers(
+        Supplier<MetadataView> metadata,
+        ControllerCommands commands,
+        Membership membership,
+        SecurityMode mode) {
     private static final int MAX_BODY_BYTES = 16 << 10;
-
-    private final Supplier<MetadataView> metadata;
-    private final ControllerCommands commands;
-    private final Membership membership;
-    private final SecurityMode mode;
-
-    JoinAnswers(
-            Supplier<MetadataView> metadata,
-            ControllerCommands commands,
-            Membership membership,
-            SecurityMode mode) {
-        this.mode = mode;
-        this.metadata = metadata;
-        this.commands = commands;
-        this.membership = membership;
-    }
 
     JoinResponse join(JoinRequest request) throws RequestFailure, InterruptedException {
         JoinProofs proofs = membership.proofs();

@@ -49,7 +49,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Answers operators' requests on nodes, and recovers partitions that have lost their majority. */
-final class NodeAnswers {
+record NodeAnswers(
+        Api.Node node, ControllerCommands commands, FreshMetadata metadata, StatusAnswers status) {
     private static final Set<String> PLACE = Set.of(NodeProfile.ZONE, NodeProfile.RACK);
 
     /** A cluster of one voter replaces it within this time. */
@@ -59,22 +60,6 @@ final class NodeAnswers {
 
     /** A forgotten announcement must not switch healing off for good. */
     private static final int MAX_MAINTENANCE_DAYS = 30;
-
-    private final Api.Node node;
-    private final ControllerCommands commands;
-    private final FreshMetadata metadata;
-    private final StatusAnswers status;
-
-    NodeAnswers(
-            Api.Node node,
-            ControllerCommands commands,
-            FreshMetadata metadata,
-            StatusAnswers status) {
-        this.node = node;
-        this.commands = commands;
-        this.metadata = metadata;
-        this.status = status;
-    }
 
     NodeStatus mode(NodeModeRequest request) throws RequestFailure, InterruptedException {
         NodeId id = nodeId(request.getNode());

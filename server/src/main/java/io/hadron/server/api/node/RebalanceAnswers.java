@@ -13,19 +13,9 @@ import io.hadron.server.cluster.ClusterSight;
  * Balances replicas and leaders on request. The controller's leader does the same periodically.
  * Both may plan at the same time, since each change names the term that it was planned for.
  */
-final class RebalanceAnswers {
+record RebalanceAnswers(ControllerCommands commands, FreshMetadata metadata, ClusterSight cluster) {
     private static final Rebalancer.Limits LIMITS =
             new Rebalancer.Limits(Rebalancer.Limits.COPIES, 200, true, true);
-
-    private final ControllerCommands commands;
-    private final FreshMetadata metadata;
-    private final ClusterSight cluster;
-
-    RebalanceAnswers(ControllerCommands commands, FreshMetadata metadata, ClusterSight cluster) {
-        this.commands = commands;
-        this.metadata = metadata;
-        this.cluster = cluster;
-    }
 
     RebalanceResponse rebalance() throws RequestFailure, InterruptedException {
         int moves = 0;

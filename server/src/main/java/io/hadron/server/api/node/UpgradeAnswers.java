@@ -16,14 +16,7 @@ import io.hadron.server.api.schema.ControllerCommands;
 import io.hadron.server.api.schema.SchemaWireCodec;
 
 /** Raises the cluster's feature level. On virtual threads. */
-final class UpgradeAnswers {
-    private final ControllerCommands commands;
-    private final FreshMetadata metadata;
-
-    UpgradeAnswers(ControllerCommands commands, FreshMetadata metadata) {
-        this.commands = commands;
-        this.metadata = metadata;
-    }
+record UpgradeAnswers(ControllerCommands commands, FreshMetadata metadata) {
 
     UpgradeResponse upgrade(UpgradeRequest request) throws RequestFailure, InterruptedException {
         MetadataView view = metadata.fresh();

@@ -21,24 +21,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Creates the stream of the workers' reports when a client first asks for its leaders. Blocks. */
-final class ReportStreamCreator {
+record ReportStreamCreator(
+        Supplier<MetadataView> metadata,
+        FreshMetadata fresh,
+        ControllerCommands commands,
+        ServingWaiter serving) {
     private static final String SUFFIX = "/" + Owned.REPORTS;
-
-    private final Supplier<MetadataView> metadata;
-    private final FreshMetadata fresh;
-    private final ControllerCommands commands;
-    private final ServingWaiter serving;
-
-    ReportStreamCreator(
-            Supplier<MetadataView> metadata,
-            FreshMetadata fresh,
-            ControllerCommands commands,
-            ServingWaiter serving) {
-        this.metadata = metadata;
-        this.fresh = fresh;
-        this.commands = commands;
-        this.serving = serving;
-    }
 
     void create(List<String> streams) throws RequestFailure, InterruptedException {
         for (String stream : streams) {
