@@ -62,7 +62,7 @@ public final class DirectoryStore implements ObjectStore {
                 } else if (found != null) {
                     entries.add(new Entry(name, found.size()));
                 }
-                ObjectNames.checkCount(entries.size() + folders.size(), location());
+                StoredNameRules.checkCount(entries.size() + folders.size(), location());
             }
         } catch (NoSuchFileException _) {
             return;
@@ -78,7 +78,7 @@ public final class DirectoryStore implements ObjectStore {
     private static boolean isHidden(String name) {
         return name.startsWith(DirectoryUpload.PREFIX)
                 || name.startsWith(".Trash")
-                || Set.of(ObjectNames.LOCK, "lost+found", ".snapshot", ".zfs").contains(name);
+                || Set.of(StoredNameRules.LOCK, "lost+found", ".snapshot", ".zfs").contains(name);
     }
 
     static @Nullable BasicFileAttributes attributes(Path file) throws IOException {
@@ -91,7 +91,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public InputStream read(String name, long position, long length) throws IOException {
-        Path file = root.resolve(ObjectNames.checked(name));
+        Path file = root.resolve(StoredNameRules.checked(name));
         FileChannel channel = open(file);
         RangeStream.Source source =
                 (into, at) -> {
@@ -125,7 +125,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public Upload create(String name) throws IOException {
-        Path file = root.resolve(ObjectNames.checked(name));
+        Path file = root.resolve(StoredNameRules.checked(name));
         confirmLock();
         try {
             DurableFolders.createPrivate(root);
@@ -137,7 +137,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public void delete(String name) throws IOException {
-        Path file = root.resolve(ObjectNames.checked(name));
+        Path file = root.resolve(StoredNameRules.checked(name));
         Path folder = Objects.requireNonNull(file.getParent());
         confirmLock();
         try {
@@ -173,12 +173,12 @@ public final class DirectoryStore implements ObjectStore {
             throw FileErrorMessages.cannot("write to", root, e);
         }
         close();
-        throw ObjectNames.locked(location());
+        throw StoredNameRules.locked(location());
     }
 
     private boolean tryLock() throws IOException {
         DurableFolders.createPrivate(root);
-        Path file = root.toRealPath().resolve(ObjectNames.LOCK);
+        Path file = root.toRealPath().resolve(StoredNameRules.LOCK);
         synchronized (LOCKED) {
             if (LOCKED.contains(file)) {
                 return false;

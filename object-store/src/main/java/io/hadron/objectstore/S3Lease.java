@@ -39,7 +39,7 @@ final class S3Lease implements AutoCloseable {
 
     S3Lease(S3RetryingClient calls, S3Location place, Duration lease) {
         this.calls = calls;
-        this.key = place.prefix() + ObjectNames.LOCK;
+        this.key = place.prefix() + StoredNameRules.LOCK;
         this.action = "lock " + place.shown("");
         this.place = place;
         this.lease = lease;
@@ -58,7 +58,7 @@ final class S3Lease implements AutoCloseable {
             S3Timeouts.sleep(lease.dividedBy(3 * RENEWALS_PER_LEASE));
             String now = read().tag();
             if (!now.isEmpty() && !now.equals(seen)) {
-                throw ObjectNames.locked(place.shown(""));
+                throw StoredNameRules.locked(place.shown(""));
             }
             seen = now;
         }
@@ -115,7 +115,7 @@ final class S3Lease implements AutoCloseable {
             Stored current = read();
             if (current.tag().isEmpty() && !tag.isEmpty()) {
                 throw new IOException(
-                        place.shown(ObjectNames.LOCK) + " was deleted during the run");
+                        place.shown(StoredNameRules.LOCK) + " was deleted during the run");
             }
             if (!tag.isEmpty() && current.tag().equals(tag)) {
                 bareTags = !bareTags;
@@ -127,7 +127,7 @@ final class S3Lease implements AutoCloseable {
                 // An earlier write of this holder has lost its answer.
                 tag = current.tag();
             } else {
-                throw ObjectNames.locked(place.shown(""));
+                throw StoredNameRules.locked(place.shown(""));
             }
         }
         renewedNanos = began;

@@ -37,7 +37,7 @@ record S3Location(String bucket, String prefix) {
     }
 
     String key(String name) throws IOException {
-        return prefix + ObjectNames.checked(name);
+        return prefix + StoredNameRules.checked(name);
     }
 
     String shown(String name) {

@@ -14,7 +14,7 @@ public final class SharedBucket implements SharedStore {
     private static final S3Timeouts TIMES =
             new S3Timeouts(Duration.ofMillis(50), Duration.ofMinutes(1), Duration.ZERO, 3);
 
-    private final S3Store store;
+    private final S3ObjectStore store;
 
     /**
      * Loads the client, without a request.
@@ -22,7 +22,9 @@ public final class SharedBucket implements SharedStore {
      * @param variables the {@code AWS_} variables
      */
     public SharedBucket(String url, Map<String, String> variables) throws IOException {
-        store = new S3Store(S3Location.of(url), new AwsSettings(variables, null), TIMES, _ -> {});
+        store =
+                new S3ObjectStore(
+                        S3Location.of(url), new AwsSettings(variables, null), TIMES, _ -> {});
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class SharedDirectory implements SharedStore {
 
     @Override
     public void put(String name, long size, Content content) throws IOException {
-        Path file = root.resolve(ObjectNames.checked(name));
+        Path file = root.resolve(StoredNameRules.checked(name));
         Path base = requireBase(name);
         removeAbandonedUploads(base);
         try (DirectoryUpload upload = begin(base, file);
@@ -158,7 +158,7 @@ public final class SharedDirectory implements SharedStore {
 
     @Override
     public List<Entry> list(String folder, String after, int limit) throws IOException {
-        ObjectNames.checked(folder.replaceAll("/$", ""));
+        StoredNameRules.checked(folder.replaceAll("/$", ""));
         List<Entry> entries = new ArrayList<>();
         try {
             collect(folder, after, limit, entries);
@@ -232,7 +232,7 @@ public final class SharedDirectory implements SharedStore {
 
     @Override
     public void delete(String name) throws IOException {
-        Path file = root.resolve(ObjectNames.checked(name));
+        Path file = root.resolve(StoredNameRules.checked(name));
         Path base = requireBase(name);
         removeAbandonedUploads(base);
         try {

@@ -65,7 +65,7 @@ class AwsKeySourceTest {
         aws.close();
     }
 
-    private S3Store open() throws IOException {
+    private S3ObjectStore open() throws IOException {
         return FakeAws.store(environment, Duration.ZERO, _ -> {});
     }
 
@@ -73,19 +73,19 @@ class AwsKeySourceTest {
         Files.writeString(home.resolve(".aws/config"), text);
     }
 
-    private String signer(S3Store store) throws IOException {
+    private String signer(S3ObjectStore store) throws IOException {
         store.list();
         return aws.signers.getLast();
     }
 
     private String signer() throws IOException {
-        try (S3Store store = open()) {
+        try (S3ObjectStore store = open()) {
             return signer(store);
         }
     }
 
     private void assertCachedAndRenewed(String... request) throws IOException {
-        try (S3Store store = open()) {
+        try (S3ObjectStore store = open()) {
             String first = signer(store);
             assertThat(signer(store)).startsWith("issued").isEqualTo(first);
             aws.expired.add(first);
@@ -115,7 +115,7 @@ class AwsKeySourceTest {
     void keysFollowTheirFile() throws IOException {
         Path file = Files.writeString(home.resolve(".aws/credentials"), "[backup]\n" + KEYS);
         environment.put("AWS_PROFILE", "backup");
-        try (S3Store store = open()) {
+        try (S3ObjectStore store = open()) {
             assertThat(signer(store)).isEqualTo("written");
             Files.writeString(file, "[backup]\n" + KEYS.replace("written", "rotated"));
             assertThat(signer(store)).isEqualTo("rotated");
@@ -159,7 +159,7 @@ class AwsKeySourceTest {
         environment.putAll(
                 Map.of("AWS_WEB_IDENTITY_TOKEN_FILE", token.toString(), "AWS_ROLE_ARN", ROLE));
         aws.life = Duration.ofSeconds(30);
-        try (S3Store store = open()) {
+        try (S3ObjectStore store = open()) {
             String first = signer(store);
             Files.writeString(token, "second\n");
             Awaitility.await()
@@ -196,7 +196,7 @@ class AwsKeySourceTest {
                         assertThat(gate.toFile().delete()).isTrue();
                     }
                 };
-        try (S3Store store = FakeAws.store(environment, Duration.ZERO, say)) {
+        try (S3ObjectStore store = FakeAws.store(environment, Duration.ZERO, say)) {
             assertThat(signer(store)).isEqualTo("printed");
         }
     }

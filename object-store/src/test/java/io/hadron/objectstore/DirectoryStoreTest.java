@@ -25,7 +25,7 @@ class DirectoryStoreTest extends StoreContract {
         store.lock();
         store.delete("chain/a");
 
-        assertThat(folder.resolve("backups").toFile().list()).containsExactly(ObjectNames.LOCK);
+        assertThat(folder.resolve("backups").toFile().list()).containsExactly(StoredNameRules.LOCK);
         assertThat(
                         PosixFilePermissions.toString(
                                 Files.getPosixFilePermissions(folder.resolve("backups"))))
@@ -61,7 +61,7 @@ class DirectoryStoreTest extends StoreContract {
     @Test
     void aWriterStopsWhenAnotherHasReplacedItsLock() throws IOException {
         store.lock();
-        Path lock = folder.resolve("backups/" + ObjectNames.LOCK);
+        Path lock = folder.resolve("backups/" + StoredNameRules.LOCK);
         Files.delete(lock);
         Files.createFile(lock);
         assertThatThrownBy(() -> store.create("a")).hasMessageContaining("is gone");

@@ -67,9 +67,10 @@ final class FakeAws implements AutoCloseable {
                         url));
     }
 
-    static S3Store store(Map<String, String> environment, Duration lease, Consumer<String> say)
+    static S3ObjectStore store(
+            Map<String, String> environment, Duration lease, Consumer<String> say)
             throws IOException {
-        return new S3Store(
+        return new S3ObjectStore(
                 S3Location.of("s3://bucket"),
                 new AwsSettings(environment, null),
                 new S3Timeouts(Duration.ZERO, Duration.ofMinutes(1), lease),

@@ -42,7 +42,7 @@ public final class Minio implements AutoCloseable {
 
     ObjectStore open(String destination, Map<String, String> variables) {
         try {
-            return S3Store.open(destination, endpoint, variables, _ -> {});
+            return S3ObjectStore.open(destination, endpoint, variables, _ -> {});
         } catch (InterruptedIOException e) {
             throw new UncheckedIOException(e);
         }

@@ -31,7 +31,7 @@ class S3DialectsTest {
         aws.close();
     }
 
-    private S3Store open(Duration lease) throws IOException {
+    private S3ObjectStore open(Duration lease) throws IOException {
         Map<String, String> environment = aws.environment(home);
         environment.putAll(Map.of("AWS_ACCESS_KEY_ID", "dummy", "AWS_SECRET_ACCESS_KEY", "dummy"));
         return FakeAws.store(environment, lease, _ -> {});
@@ -42,14 +42,14 @@ class S3DialectsTest {
     void bareTagsTakeAndKeepTheLock(boolean leftByKilledRun) throws IOException {
         aws.matches = String::equals;
         if (leftByKilledRun) {
-            aws.tags.put(ObjectNames.LOCK, "old");
+            aws.tags.put(StoredNameRules.LOCK, "old");
         }
-        try (S3Store store = open(Duration.ofMillis(100))) {
+        try (S3ObjectStore store = open(Duration.ofMillis(100))) {
             store.lock();
-            String first = aws.tags.get(ObjectNames.LOCK);
+            String first = aws.tags.get(StoredNameRules.LOCK);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
-                    .until(() -> !aws.tags.get(ObjectNames.LOCK).equals(first));
+                    .until(() -> !aws.tags.get(StoredNameRules.LOCK).equals(first));
             store.put("a", new byte[1]);
         }
         assertThat(aws.tags).containsKey("a");
@@ -57,7 +57,7 @@ class S3DialectsTest {
 
     @Test
     void requestsHaveNoNewChecksumsAndNoChunks() throws IOException {
-        try (S3Store store = open(Duration.ZERO)) {
+        try (S3ObjectStore store = open(Duration.ZERO)) {
             store.put("a", "abc".getBytes(UTF_8));
             assertThat(store.read("a", 0, 100)).hasContent("abc");
         }
@@ -79,7 +79,7 @@ class S3DialectsTest {
     }
 
     private void assertRefused(String fault) throws IOException {
-        try (S3Store store = open(Duration.ofMinutes(10))) {
+        try (S3ObjectStore store = open(Duration.ofMinutes(10))) {
             assertThatThrownBy(store::lock)
                     .isNotInstanceOf(ObjectStore.Taken.class)
                     .hasMessageContaining(fault);

@@ -26,7 +26,7 @@ class S3FaultsTest {
     private final List<String> said = new CopyOnWriteArrayList<>();
     private Duration silence = Duration.ofMinutes(1);
     private HttpServer server;
-    private S3Store store;
+    private S3ObjectStore store;
 
     private void serve(HttpHandler... script) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -40,7 +40,7 @@ class S3FaultsTest {
         server.start();
         var settings = new AwsSettings(KEYS, "http://127.0.0.1:" + server.getAddress().getPort());
         store =
-                new S3Store(
+                new S3ObjectStore(
                         S3Location.of("s3://bucket/p"),
                         settings,
                         new S3Timeouts(Duration.ZERO, silence, Duration.ZERO),

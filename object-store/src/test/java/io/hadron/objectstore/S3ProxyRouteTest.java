@@ -64,8 +64,8 @@ class S3ProxyRouteTest {
     }
 
     private void delete(String endpoint) throws IOException {
-        try (S3Store store =
-                new S3Store(
+        try (S3ObjectStore store =
+                new S3ObjectStore(
                         S3Location.of("s3://bucket"),
                         new AwsSettings(environment, endpoint),
                         new S3Timeouts(Duration.ZERO, Duration.ofMinutes(1), Duration.ZERO),

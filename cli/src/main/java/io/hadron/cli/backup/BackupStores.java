@@ -2,7 +2,7 @@ package io.hadron.cli.backup;
 
 import io.hadron.objectstore.DirectoryStore;
 import io.hadron.objectstore.ObjectStore;
-import io.hadron.objectstore.S3Store;
+import io.hadron.objectstore.S3ObjectStore;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import java.io.InterruptedIOException;
@@ -31,9 +31,9 @@ public final class BackupStores {
             @Nullable String endpoint,
             Map<String, String> environment,
             Consumer<String> say) {
-        if (destination.startsWith(S3Store.SCHEME)) {
+        if (destination.startsWith(S3ObjectStore.SCHEME)) {
             try {
-                return S3Store.open(destination, endpoint, environment, say);
+                return S3ObjectStore.open(destination, endpoint, environment, say);
             } catch (InterruptedIOException e) {
                 throw new OperationFailure(
                         FailureKind.FAILED, "the command was interrupted", "run it again", e);

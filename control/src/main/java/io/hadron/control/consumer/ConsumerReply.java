@@ -1,7 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.core.consumer.model.ConsumerOutcome;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import io.hadron.proto.wire.Failure;
 import java.util.List;
 
@@ -16,7 +16,7 @@ interface ConsumerReply {
     default void outcome(ConsumerOutcome outcome) {}
 
     /** The results of a settle request, which are durable. */
-    default void settled(List<SettleResult> results) {}
+    default void settled(List<SettleItemResult> results) {}
 
     /** The controller does not lead, or the term ended before the outcome was durable. */
     default void lost(Failure failure) {}
@@ -25,7 +25,7 @@ interface ConsumerReply {
      * The machine has these results, and the end of this turn writes their entries. {@link
      * #settled} follows.
      */
-    default void decided(List<SettleResult> results) {}
+    default void decided(List<SettleItemResult> results) {}
 
     /** False if no caller waits for the reply, so that its entries need no sync of their own. */
     default boolean isAwaited() {

@@ -11,7 +11,7 @@ import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.ConsumerOutcome;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.consumer.model.OffsetRanges;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.Ending;
 import io.hadron.core.model.ObjectId;
@@ -148,7 +148,7 @@ final class GroupParticipant {
         }
 
         @Override
-        public void decided(List<SettleResult> results) {
+        public void decided(List<SettleItemResult> results) {
             if (log.isAlone() && lock.getSoleNode() == log.node().value()) {
                 partition
                         .shard()
@@ -161,8 +161,8 @@ final class GroupParticipant {
         }
 
         @Override
-        public void settled(List<SettleResult> results) {
-            SettleResult result = results.getFirst();
+        public void settled(List<SettleItemResult> results) {
+            SettleItemResult result = results.getFirst();
             if (result.locked()) {
                 lost(
                         Failures.of(

@@ -9,7 +9,7 @@ import io.hadron.core.consumer.model.ConsumerOutcome;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.SettleItem;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.SettleRequest;
@@ -91,7 +91,7 @@ public final class Settlements {
                             }
 
                             @Override
-                            public void settled(List<SettleResult> results) {
+                            public void settled(List<SettleItemResult> results) {
                                 long settled = count(items);
                                 if (settled > 0) {
                                     traffic.settled(
@@ -148,7 +148,7 @@ public final class Settlements {
      * them.
      */
     private static void dropped(
-            DeliveryChannel channel, List<SettleItem> items, List<SettleResult> results) {
+            DeliveryChannel channel, List<SettleItem> items, List<SettleItemResult> results) {
         for (int i = 0; i < items.size(); i++) {
             if (items.get(i).kind() == SettleItem.SettleAction.TAKE_DURABLY) {
                 channel.dropped(results.get(i).stale().count());
@@ -215,7 +215,7 @@ public final class Settlements {
     }
 
     private static void answer(
-            Reply<SettleResponse> reply, boolean[] known, List<SettleResult> results) {
+            Reply<SettleResponse> reply, boolean[] known, List<SettleItemResult> results) {
         SettleResponse.Builder response = SettleResponse.newBuilder();
         boolean allOk = true;
         int next = 0;
@@ -237,7 +237,7 @@ public final class Settlements {
         }
     }
 
-    private static ErrorCode codeOf(SettleResult result) {
+    private static ErrorCode codeOf(SettleItemResult result) {
         if (result.locked()) {
             return ErrorCode.MESSAGE_LOCKED;
         }

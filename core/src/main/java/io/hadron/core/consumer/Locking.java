@@ -7,7 +7,7 @@ import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.ConsumerOutcome;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.consumer.model.OffsetRanges;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import io.hadron.core.model.Ending;
 import io.hadron.core.model.ObjectId;
 import java.util.ArrayList;
@@ -36,7 +36,8 @@ final class Locking {
         }
     }
 
-    private SettleResult tryLock(Turn turn, GroupState group, ConsumerInput.LockMessages input) {
+    private SettleItemResult tryLock(
+            Turn turn, GroupState group, ConsumerInput.LockMessages input) {
         DeliveryToken token = input.token();
         OffsetRanges ranges = input.ranges();
         Delivery delivery = group.inFlight().get(token.number());
@@ -44,7 +45,7 @@ final class Locking {
                 || token.epoch() != group.epoch()
                 || delivery == null
                 || !delivery.holds(ranges)) {
-            return new SettleResult(0, ranges);
+            return new SettleItemResult(0, ranges);
         }
         if (!group.locks().touches(ranges)) {
             turn.decide(
@@ -56,9 +57,9 @@ final class Locking {
             leader(group).active(delivery.member(), turn.nowMs());
         } else if (!ranges.minus(LockTable.offsets(group.locks().of(input.transaction())))
                 .isEmpty()) {
-            return SettleResult.LOCKED;
+            return SettleItemResult.LOCKED;
         }
-        return new SettleResult(ranges.count(), OffsetRanges.empty());
+        return new SettleItemResult(ranges.count(), OffsetRanges.empty());
     }
 
     void end(Turn turn, ConsumerInput.EndLocks input) {

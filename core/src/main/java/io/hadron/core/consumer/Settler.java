@@ -9,7 +9,7 @@ import io.hadron.core.consumer.model.DeadLetterOrigin;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.SettleItem;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ final class Settler {
     }
 
     void settle(List<SettleItem> items) {
-        List<SettleResult> results = new ArrayList<>(items.size());
+        List<SettleItemResult> results = new ArrayList<>(items.size());
         for (SettleItem item : items) {
             results.add(settle(item));
         }
@@ -96,10 +96,10 @@ final class Settler {
         return !items.isEmpty();
     }
 
-    private SettleResult settle(SettleItem item) {
+    private SettleItemResult settle(SettleItem item) {
         Delivery delivery = find(item.token());
         if (delivery == null) {
-            return new SettleResult(0, item.ranges());
+            return new SettleItemResult(0, item.ranges());
         }
         OffsetRanges ranges = item.ranges();
         if (!item.kind().keeps()
@@ -107,11 +107,11 @@ final class Settler {
                 && group.locks().countOf(delivery.number()) > 0) {
             turn.effect(
                     new ConsumerEffect.CreditChanged(member, delivery.number(), -ranges.count()));
-            return SettleResult.LOCKED;
+            return SettleItemResult.LOCKED;
         }
         if (delivery.holds(ranges)) {
             apply(item, delivery, ranges);
-            return new SettleResult(ranges.count(), OffsetRanges.empty());
+            return new SettleItemResult(ranges.count(), OffsetRanges.empty());
         }
         return settlePart(item, delivery);
     }
@@ -128,7 +128,7 @@ final class Settler {
      * Settles the live offsets of an item. The others are stale, unless they were already acked and
      * the item is an ack.
      */
-    private SettleResult settlePart(SettleItem item, Delivery delivery) {
+    private SettleItemResult settlePart(SettleItem item, Delivery delivery) {
         OffsetRanges.Builder live = OffsetRanges.builder();
         for (int i = 0; i < item.ranges().size(); i++) {
             delivery.visitLive(
@@ -143,7 +143,7 @@ final class Settler {
                         ? notLive.minus(delivery.ackedIn(notLive))
                         : notLive;
         apply(item, delivery, toSettle);
-        return new SettleResult(item.ranges().count() - stale.count(), stale);
+        return new SettleItemResult(item.ranges().count() - stale.count(), stale);
     }
 
     private void apply(SettleItem item, Delivery delivery, OffsetRanges ranges) {

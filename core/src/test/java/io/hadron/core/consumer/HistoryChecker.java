@@ -5,7 +5,7 @@ import io.hadron.core.consumer.model.ConsumerEffect;
 import io.hadron.core.consumer.model.DeadLetterId;
 import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.SettleItem;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,10 @@ final class HistoryChecker {
     }
 
     void settled(
-            List<SettleItem> items, List<SettleResult> results, long decidedMs, boolean hasTarget) {
+            List<SettleItem> items,
+            List<SettleItemResult> results,
+            long decidedMs,
+            boolean hasTarget) {
         for (int i = 0; i < items.size(); i++) {
             SettleItem item = items.get(i);
             OffsetRanges ok = item.ranges().minus(results.get(i).stale());

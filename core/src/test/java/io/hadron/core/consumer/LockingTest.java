@@ -11,7 +11,7 @@ import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.consumer.model.OffsetFate;
 import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.SettleItem;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.Ending;
 import io.hadron.core.model.ObjectId;
@@ -68,7 +68,7 @@ class LockingTest {
         return step;
     }
 
-    private SettleResult result(ConsumerInput input) {
+    private SettleItemResult result(ConsumerInput input) {
         return ((ConsumerEffect.SettleReply) step(input).effects().getLast()).results().getFirst();
     }
 

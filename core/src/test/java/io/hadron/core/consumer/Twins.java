@@ -9,7 +9,7 @@ import io.hadron.core.consumer.model.ConsumerStep;
 import io.hadron.core.consumer.model.DeliveryPlan;
 import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.consumer.model.OffsetRanges;
-import io.hadron.core.consumer.model.SettleResult;
+import io.hadron.core.consumer.model.SettleItemResult;
 import io.hadron.core.model.ObjectId;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ final class Twins {
         ConsumerStep step = machine.step(input, nowMs);
         if (comparing) {
             model.advance(nowMs);
-            assertThat(reply(step).results().stream().map(SettleResult::stale).toList())
+            assertThat(reply(step).results().stream().map(SettleItemResult::stale).toList())
                     .isEqualTo(model.settle(input));
         }
         return step;

@@ -18,7 +18,7 @@ import io.hadron.server.api.DataOperations;
 import io.hadron.server.api.Operation;
 import io.hadron.server.api.Shop;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.api.node.NodeOperations;
+import io.hadron.server.api.node.NodeAdminOperations;
 import io.hadron.server.api.tables.AllOperations;
 import io.hadron.server.session.RecordingSession;
 import io.hadron.server.session.Request;
@@ -40,7 +40,7 @@ class DispatcherTest {
     @Test
     void takesExactlyOneRowForEachMethod() {
         List<Operation<?>> twice = new ArrayList<>(AllOperations.ROWS);
-        twice.add(NodeOperations.AUDIT);
+        twice.add(NodeAdminOperations.AUDIT);
         assertThatThrownBy(() -> Dispatcher.byMethod(twice)).hasMessageContaining("AUDIT");
 
         List<Operation<?>> lacking = new ArrayList<>(AllOperations.ROWS);

@@ -40,7 +40,10 @@ public record PreviousShutdown(
     }
 
     public static PreviousShutdown of(
-            StorePaths files, IdentityFile known, String bootId, CommitWitnessFile.Testimony before)
+            StorePaths files,
+            StoreIdentityFile known,
+            String bootId,
+            CommitWitnessFile.Testimony before)
             throws IOException {
         if (Files.exists(files.cleanMarker())) {
             boolean vague = Files.size(files.cleanMarker()) == 0;

@@ -6,7 +6,7 @@ import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
 import io.hadron.storage.WriteRefusal;
-import io.hadron.storage.files.IdentityFile;
+import io.hadron.storage.files.StoreIdentityFile;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ final class CommitWriter {
                             payloads,
                             sync,
                             parts.journal(),
-                            format > IdentityFile.WITHOUT_SEALS);
+                            format > StoreIdentityFile.WITHOUT_SEALS);
         }
         thread.start();
     }
@@ -127,10 +127,10 @@ final class CommitWriter {
                             commitLog = new Journal(engine, payloads, sync, old.end(), false);
                             testify();
                         }
-                        if (wanted > IdentityFile.WITHOUT_SEALS) {
+                        if (wanted > StoreIdentityFile.WITHOUT_SEALS) {
                             ((Journal) commitLog).beginSeals();
                         }
-                        IdentityFile.raiseFormat(parts.files().identity(), wanted);
+                        StoreIdentityFile.raiseFormat(parts.files().identity(), wanted);
                         format = wanted;
                     }
                 };

@@ -19,7 +19,7 @@ import io.hadron.storage.SyncMode;
 import io.hadron.storage.files.BootId;
 import io.hadron.storage.files.CommitWitnessFile;
 import io.hadron.storage.files.DiskSpaceMonitor;
-import io.hadron.storage.files.IdentityFile;
+import io.hadron.storage.files.StoreIdentityFile;
 import io.hadron.storage.files.StoreLock;
 import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.JournalPosition;
@@ -106,7 +106,7 @@ public final class RocksStore implements Store {
 
     /** Reads the identity of the store in a directory without opening the store. */
     public static StoreIdentity identityOf(Path directory) throws IOException {
-        return IdentityFile.read(new StorePaths(directory).identity()).identity();
+        return StoreIdentityFile.read(new StorePaths(directory).identity()).identity();
     }
 
     /** The id of the process that uses the store: -1 = unknown, 0 = none. */
@@ -167,12 +167,12 @@ public final class RocksStore implements Store {
      * Idempotent. A failure is a fatal fault.
      */
     public CompletableFuture<Void> useJournal() {
-        return keeper.useFormat(IdentityFile.WITHOUT_SEALS);
+        return keeper.useFormat(StoreIdentityFile.WITHOUT_SEALS);
     }
 
     /** As {@link #useJournal}, and seals each commit, so that a damaged one is noticed. */
     public CompletableFuture<Void> useSealedJournal() {
-        return keeper.useFormat(IdentityFile.FORMAT);
+        return keeper.useFormat(StoreIdentityFile.FORMAT);
     }
 
     /**

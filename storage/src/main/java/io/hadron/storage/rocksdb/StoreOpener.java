@@ -11,9 +11,9 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
 import io.hadron.storage.files.CommitWitnessFile;
-import io.hadron.storage.files.IdentityFile;
 import io.hadron.storage.files.PreviousShutdown;
 import io.hadron.storage.files.SetAsideFolder;
+import io.hadron.storage.files.StoreIdentityFile;
 import io.hadron.storage.files.StoreLock;
 import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.JournalPosition;
@@ -104,7 +104,7 @@ final class StoreOpener {
             return opening;
         } catch (RocksDBException e) {
             return refusal(e);
-        } catch (IdentityFile.Unreadable e) {
+        } catch (StoreIdentityFile.Unreadable e) {
             return new StoreOpening.Damaged(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return new StoreOpening.Unusable(e.toString());
@@ -129,7 +129,8 @@ final class StoreOpener {
                     CommitWitnessFile.open(files.witness(), identity.storeId(), 0);
             witness.write(0, 0);
             DurableFile.syncFolder(files.witness());
-            new IdentityFile(IdentityFile.WITHOUT_JOURNAL, identity, bootId, config.sync())
+            new StoreIdentityFile(
+                            StoreIdentityFile.WITHOUT_JOURNAL, identity, bootId, config.sync())
                     .write(files.identity());
             store =
                     start(
@@ -140,7 +141,7 @@ final class StoreOpener {
                                     engine,
                                     new LogTable(),
                                     null,
-                                    IdentityFile.WITHOUT_JOURNAL),
+                                    StoreIdentityFile.WITHOUT_JOURNAL),
                             faults,
                             observer);
             return new StoreOpening.Fresh(store);
@@ -187,7 +188,7 @@ final class StoreOpener {
             return new StoreOpening.Damaged(
                     "the directory " + config.dir() + " is not empty and has no identity file");
         }
-        IdentityFile known = IdentityFile.read(files.identity());
+        StoreIdentityFile known = StoreIdentityFile.read(files.identity());
         StoreOpening refused = check(known);
         if (refused != null) {
             return refused;
@@ -200,12 +201,12 @@ final class StoreOpener {
         PreviousShutdown stop = PreviousShutdown.of(files, known, bootId, testimony);
         // A real opening gives up the old log, so the decision must come before it.
         Recovery recovery =
-                known.format() > IdentityFile.WITHOUT_JOURNAL
+                known.format() > StoreIdentityFile.WITHOUT_JOURNAL
                         ? JournalRecovery.rehearse(
                                 files,
                                 payloads,
                                 stop,
-                                known.format() > IdentityFile.WITHOUT_SEALS
+                                known.format() > StoreIdentityFile.WITHOUT_SEALS
                                         && config.sync() == SyncMode.ALWAYS)
                         : LogRecovery.rehearse(files, payloads, stop);
         PreviousShutdown seen = stop.seenFrom(recovery.found(), recovery.machineDied());
@@ -223,7 +224,7 @@ final class StoreOpener {
         if (recovery.machineDied() || seen.how() != stop.how()) {
             // Opening removes the tear, which is the proof of the crash. If this start also
             // crashes, the changed boot id still shows that the machine went down.
-            new IdentityFile(known.format(), known.identity(), BEFORE_THE_CUT, known.sync())
+            new StoreIdentityFile(known.format(), known.identity(), BEFORE_THE_CUT, known.sync())
                     .write(files.identity());
         }
 
@@ -248,7 +249,7 @@ final class StoreOpener {
                 }
             }
             StoreIdentity identity = amnesia ? nextIncarnation(known.identity()) : known.identity();
-            int format = Math.max(known.format(), IdentityFile.WITHOUT_JOURNAL);
+            int format = Math.max(known.format(), StoreIdentityFile.WITHOUT_JOURNAL);
             CommitWitnessFile witness = takeOver(identity, format, testimony.turn(), result);
 
             store =
@@ -283,7 +284,7 @@ final class StoreOpener {
         JournalPosition journal = result.journal();
         long recovered = journal == null ? result.last() : journal.commit();
 
-        new IdentityFile(format, identity, bootId, config.sync()).write(files.identity());
+        new StoreIdentityFile(format, identity, bootId, config.sync()).write(files.identity());
         CommitWitnessFile witness =
                 CommitWitnessFile.open(files.witness(), identity.storeId(), turn);
         // Recovery has written all changes to tables and synced them.
@@ -320,9 +321,9 @@ final class StoreOpener {
         }
     }
 
-    private @Nullable StoreOpening check(IdentityFile known) {
-        if (known.format() > IdentityFile.FORMAT) {
-            return new StoreOpening.NewerFormat(known.format(), IdentityFile.FORMAT);
+    private @Nullable StoreOpening check(StoreIdentityFile known) {
+        if (known.format() > StoreIdentityFile.FORMAT) {
+            return new StoreOpening.NewerFormat(known.format(), StoreIdentityFile.FORMAT);
         }
         StoreIdentity identity = known.identity();
         if (!identity.clusterId().equals(request.clusterId())

@@ -6,7 +6,7 @@ import io.hadron.storage.StorageFault;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.IdentityFile;
+import io.hadron.storage.files.StoreIdentityFile;
 import io.hadron.storage.files.StorePaths;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
@@ -84,12 +84,12 @@ public final class ImagedStore {
 
     /** Whether builds without the journal refuse this store. */
     public boolean hasJournal() throws IOException {
-        return IdentityFile.read(new StorePaths(dir()).identity()).format() > 2;
+        return StoreIdentityFile.read(new StorePaths(dir()).identity()).format() > 2;
     }
 
     public boolean hasSeals() throws IOException {
-        return IdentityFile.read(new StorePaths(dir()).identity()).format()
-                > IdentityFile.WITHOUT_SEALS;
+        return StoreIdentityFile.read(new StorePaths(dir()).identity()).format()
+                > StoreIdentityFile.WITHOUT_SEALS;
     }
 
     public static boolean isJournal(String file) {

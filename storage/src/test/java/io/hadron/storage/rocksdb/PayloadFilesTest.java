@@ -13,7 +13,7 @@ import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
-import io.hadron.storage.files.IdentityFile;
+import io.hadron.storage.files.StoreIdentityFile;
 import io.hadron.storage.journal.PayloadFile;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.nio.ByteBuffer;
@@ -123,12 +123,12 @@ class PayloadFilesTest {
             fixture.append(store, 1, 5, 1000);
         }
         Path identity = fixture.config.dir().resolve("identity");
-        IdentityFile now = IdentityFile.read(identity);
-        new IdentityFile(1, now.identity(), now.bootId(), now.sync()).write(identity);
+        StoreIdentityFile now = StoreIdentityFile.read(identity);
+        new StoreIdentityFile(1, now.identity(), now.bootId(), now.sync()).write(identity);
         try (Store store = Fixture.store(fixture.reopen())) {
             assertThat(store.bounds(1).end()).isEqualTo(5);
         }
-        assertThat(IdentityFile.read(identity).format()).isEqualTo(2);
+        assertThat(StoreIdentityFile.read(identity).format()).isEqualTo(2);
     }
 
     // ---- damage

@@ -45,7 +45,7 @@ public sealed interface ConsumerEffect {
      * @param early whether the driver may answer before the entry is committed, because the answer
      *     confirms nothing
      */
-    record SettleReply(List<SettleResult> results, boolean early) implements ConsumerEffect {
+    record SettleReply(List<SettleItemResult> results, boolean early) implements ConsumerEffect {
         public SettleReply {
             results = List.copyOf(results);
         }

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 
 /** Applies the entries that begin and end the attempts at a stage. */
-record AttemptApplier(PayloadTable payloads, OutputLanes outputs) {
+record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
 
     void taken(PartitionPipeline pipeline, Taken entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.READY);

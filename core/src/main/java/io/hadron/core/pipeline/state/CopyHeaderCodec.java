@@ -44,7 +44,7 @@ public final class CopyHeaderCodec {
 
     /** Decodes that state without a change of the pipeline, and returns the head of its input. */
     public static long inputHead(ByteReader in, PartitionPipeline pipeline) {
-        PayloadTable none = new PayloadTable();
+        PayloadRefCounts none = new PayloadRefCounts();
         PartitionPipeline scratch =
                 new PartitionPipeline(
                         pipeline.id, pipeline.name, 0, none, new OutputLanes(none), Rows.none());

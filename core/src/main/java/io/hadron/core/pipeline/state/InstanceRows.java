@@ -51,7 +51,7 @@ public final class InstanceRows {
 
     private int lastBytes;
 
-    InstanceRows(Rows rows, PayloadTable held, Map<Long, RevisionGraph> graphs) {
+    InstanceRows(Rows rows, PayloadRefCounts held, Map<Long, RevisionGraph> graphs) {
         this.rows = rows;
         this.graphs = graphs;
         all = rows.table();

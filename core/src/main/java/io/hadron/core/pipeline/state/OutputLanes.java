@@ -29,12 +29,12 @@ public final class OutputLanes {
     int epoch;
     int batchBytes;
 
-    private final PayloadTable payloads;
+    private final PayloadRefCounts payloads;
     private final Map<QualifiedName, Long> unplaced = new TreeMap<>();
     private final Map<ObjectId, Long> heapBytes = new TreeMap<>();
     private final List<OutputLane.Batch> open = new ArrayList<>();
 
-    OutputLanes(PayloadTable payloads) {
+    OutputLanes(PayloadRefCounts payloads) {
         this.payloads = payloads;
     }
 

@@ -164,7 +164,9 @@ public final class PackedInstance {
         return new WorkflowCodec.Reader(
                 in,
                 () -> (String) next.get(),
-                () -> new PayloadRef((PayloadTable.Span) next.get(), in.readInt(), in.readInt()),
+                () ->
+                        new PayloadRef(
+                                (PayloadRefCounts.Span) next.get(), in.readInt(), in.readInt()),
                 true);
     }
 }

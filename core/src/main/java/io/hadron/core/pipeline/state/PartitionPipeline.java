@@ -74,13 +74,13 @@ public final class PartitionPipeline {
     public final WaitApplier waits;
     StrayEventState strays;
     final FailureApplier failures;
-    final PayloadTable payloads;
+    final PayloadRefCounts payloads;
 
     PartitionPipeline(
             ObjectId id,
             String name,
             long head,
-            PayloadTable payloads,
+            PayloadRefCounts payloads,
             OutputLanes outputs,
             Rows rows) {
         this.rows = rows;

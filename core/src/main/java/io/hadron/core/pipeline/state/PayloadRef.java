@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PayloadRef {
     /** The output {@code timeout} of a wait. It is in no log: the driver makes its record. */
-    public static final PayloadRef TIMEOUT = new PayloadRef(new PayloadTable.Span(), 0, 0);
+    public static final PayloadRef TIMEOUT = new PayloadRef(new PayloadRefCounts.Span(), 0, 0);
 
     private static final int LARGE_HISTORY_SHARE = 8;
 
-    final PayloadTable.Span span;
+    final PayloadRefCounts.Span span;
     private final int at;
     private final int size;
 
-    PayloadRef(PayloadTable.Span span, int at, int size) {
+    PayloadRef(PayloadRefCounts.Span span, int at, int size) {
         this.span = span;
         this.at = at;
         this.size = size;

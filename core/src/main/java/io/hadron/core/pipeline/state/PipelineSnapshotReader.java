@@ -29,7 +29,7 @@ public final class PipelineSnapshotReader {
     private final LongConsumer onGrowth;
     private final PipelineState state;
 
-    private final Map<Long, PayloadTable.Span> spans = new TreeMap<>();
+    private final Map<Long, PayloadRefCounts.Span> spans = new TreeMap<>();
     private final List<String> texts = new ArrayList<>();
 
     /** The version has the parts that workflows need. */
@@ -75,8 +75,8 @@ public final class PipelineSnapshotReader {
         ListCodec.each(
                 in,
                 () -> {
-                    PayloadTable.Span span =
-                            PayloadTable.Span.sealed(in.readNumber(), in.readNumber());
+                    PayloadRefCounts.Span span =
+                            PayloadRefCounts.Span.sealed(in.readNumber(), in.readNumber());
                     spans.put(span.logOffset, span);
                 });
         ListCodec.each(in, this::lane);

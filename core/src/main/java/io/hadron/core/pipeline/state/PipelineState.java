@@ -50,7 +50,7 @@ public final class PipelineState {
     private static final int MOST_FORMER_HEADS = 1_000;
 
     final SortedMap<ObjectId, PartitionPipeline> pipelines = new TreeMap<>();
-    public final PayloadTable payloads = new PayloadTable();
+    public final PayloadRefCounts payloads = new PayloadRefCounts();
     public final OutputLanes outputs = new OutputLanes(payloads);
 
     /**
@@ -82,7 +82,7 @@ public final class PipelineState {
      */
     final SequencedMap<String, Long> formerHeads = new LinkedHashMap<>();
 
-    private final StartApplier starts = new StartApplier(payloads);
+    private final InstanceStartApplier starts = new InstanceStartApplier(payloads);
     private final AttemptApplier attempts = new AttemptApplier(payloads, outputs);
 
     public PipelineState(Rows rows) {

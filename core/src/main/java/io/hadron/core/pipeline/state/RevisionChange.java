@@ -137,7 +137,7 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
         pipeline.dropUnusedGraphs();
     }
 
-    private void move(StageRun task, int stage, PayloadTable payloads) {
+    private void move(StageRun task, int stage, PayloadRefCounts payloads) {
         task.stage = stage;
         for (StageRun.Result result : task.results()) {
             if (result.kept != null

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 /** Keeps the log for the payloads of rows. It lists each row under its oldest log record. */
 public final class RowPayloads {
     private final RowTable oldest;
-    private final PayloadTable payloads;
+    private final PayloadRefCounts payloads;
     private long bytes;
 
-    RowPayloads(Rows rows, PayloadTable payloads) {
+    RowPayloads(Rows rows, PayloadRefCounts payloads) {
         this.oldest = rows.queue();
         this.payloads = payloads;
     }
@@ -37,9 +37,10 @@ public final class RowPayloads {
 
     /** Reads the blobs of one row. They are not held. */
     static Supplier<PayloadRef> reader(ByteReader in) {
-        Map<Long, PayloadTable.Span> spans = new TreeMap<>();
+        Map<Long, PayloadRefCounts.Span> spans = new TreeMap<>();
         return () -> {
-            PayloadTable.Span span = PayloadTable.Span.sealed(in.readNumber(), in.readNumber());
+            PayloadRefCounts.Span span =
+                    PayloadRefCounts.Span.sealed(in.readNumber(), in.readNumber());
             return new PayloadRef(
                     spans.computeIfAbsent(span.logOffset, _ -> span), in.readInt(), in.readInt());
         };
@@ -49,9 +50,9 @@ public final class RowPayloads {
         return bytes;
     }
 
-    /** Returns the oldest record. Only while {@link PayloadTable#onDisk} has this object. */
-    PayloadTable.Span first() {
-        return PayloadTable.Span.sealed(oldest.first().first(), oldest.first().second());
+    /** Returns the oldest record. Only while {@link PayloadRefCounts#onDisk} has this object. */
+    PayloadRefCounts.Span first() {
+        return PayloadRefCounts.Span.sealed(oldest.first().first(), oldest.first().second());
     }
 
     /** Takes over the holds on the blobs of a new row. */

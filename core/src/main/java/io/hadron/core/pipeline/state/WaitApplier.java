@@ -28,9 +28,9 @@ public final class WaitApplier {
     boolean lacksIds;
 
     private final PartitionPipeline pipeline;
-    private final PayloadTable payloads;
+    private final PayloadRefCounts payloads;
 
-    WaitApplier(PartitionPipeline pipeline, PayloadTable payloads) {
+    WaitApplier(PartitionPipeline pipeline, PayloadRefCounts payloads) {
         this.pipeline = pipeline;
         this.payloads = payloads;
     }

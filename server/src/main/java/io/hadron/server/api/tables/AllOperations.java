@@ -9,7 +9,7 @@ import io.hadron.server.api.backup.BackupOperations;
 import io.hadron.server.api.credential.AccessOperations;
 import io.hadron.server.api.kafkagroup.KafkaGroupOperations;
 import io.hadron.server.api.link.LinkOperations;
-import io.hadron.server.api.node.NodeOperations;
+import io.hadron.server.api.node.NodeAdminOperations;
 import io.hadron.server.api.progress.ProgressOperations;
 import io.hadron.server.api.registry.RegistryOperations;
 import io.hadron.server.api.tier.TierOperations;
@@ -22,7 +22,7 @@ public final class AllOperations {
             Stream.<Table<?>>of(
                             DataOperations.TABLE,
                             AdminOperations.TABLE,
-                            NodeOperations.TABLE,
+                            NodeAdminOperations.TABLE,
                             SecureOperations.TABLE,
                             AccessOperations.TABLE,
                             BackupOperations.TABLE,

@@ -13,10 +13,11 @@ package io.hadron.core.consumer.model;
  *     {@code STALE_DELIVERY}
  * @param locked whether nothing was applied because a transaction has locked some of the messages
  */
-public record SettleResult(long applied, OffsetRanges stale, boolean locked) {
-    public static final SettleResult LOCKED = new SettleResult(0, OffsetRanges.empty(), true);
+public record SettleItemResult(long applied, OffsetRanges stale, boolean locked) {
+    public static final SettleItemResult LOCKED =
+            new SettleItemResult(0, OffsetRanges.empty(), true);
 
-    public SettleResult(long applied, OffsetRanges stale) {
+    public SettleItemResult(long applied, OffsetRanges stale) {
         this(applied, stale, false);
     }
 

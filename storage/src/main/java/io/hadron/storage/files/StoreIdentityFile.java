@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * text file with a {@code name=value} on each line; the last line is a checksum of the lines before
  * it.
  */
-public record IdentityFile(int format, StoreIdentity identity, String bootId, SyncMode sync) {
+public record StoreIdentityFile(int format, StoreIdentity identity, String bootId, SyncMode sync) {
     /** Since format 2, the database may point to payload files. New stores begin with it. */
     public static final int WITHOUT_JOURNAL = 2;
 
@@ -63,11 +63,11 @@ public record IdentityFile(int format, StoreIdentity identity, String bootId, Sy
     }
 
     public static void raiseFormat(Path file, int format) throws IOException {
-        IdentityFile known = read(file);
-        new IdentityFile(format, known.identity, known.bootId, known.sync).write(file);
+        StoreIdentityFile known = read(file);
+        new StoreIdentityFile(format, known.identity, known.bootId, known.sync).write(file);
     }
 
-    public static IdentityFile read(Path file) throws IOException {
+    public static StoreIdentityFile read(Path file) throws IOException {
         if (Files.size(file) > 4096) {
             throw new Unreadable("the identity file is too long");
         }
@@ -83,7 +83,7 @@ public record IdentityFile(int format, StoreIdentity identity, String bootId, Sy
             int format = Integer.parseInt(value(values, "format"));
             // A newer version may have other lines; only the format line is certain.
             if (format > FORMAT) {
-                return new IdentityFile(
+                return new StoreIdentityFile(
                         format,
                         new StoreIdentity(new UUID(0, 0), 0, new UUID(0, 0), 1),
                         "",
@@ -93,7 +93,7 @@ public record IdentityFile(int format, StoreIdentity identity, String bootId, Sy
             if (at < 0 || !checksum(text.substring(0, at)).equals(value(values, "checksum"))) {
                 throw new Unreadable("the identity file fails its checksum");
             }
-            return new IdentityFile(
+            return new StoreIdentityFile(
                     format,
                     new StoreIdentity(
                             UUID.fromString(value(values, "cluster")),

@@ -39,8 +39,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** The operations on nodes and on the cluster. */
-public final class NodeOperations {
-    public static final Table<NodeOperations> TABLE = Table.building(NodeOperations::new);
+public final class NodeAdminOperations {
+    public static final Table<NodeAdminOperations> TABLE = Table.building(NodeAdminOperations::new);
 
     private static final Needs CLUSTER_VIEW = Needs.cluster(Right.CLUSTER_VIEW);
     private static final Needs CLUSTER_OPERATE = Needs.cluster(Right.CLUSTER_OPERATE);
@@ -123,7 +123,7 @@ public final class NodeOperations {
     private final UpgradeAnswers upgrades;
     private final JoinAnswers joins;
 
-    private NodeOperations(NodeParts parts) {
+    private NodeAdminOperations(NodeParts parts) {
         ServerConfig config = parts.config();
         Api.Node node = parts.node();
         ControllerCommands commands = parts.commands();

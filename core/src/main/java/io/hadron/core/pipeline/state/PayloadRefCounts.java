@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Counts the payloads that are still needed, for each log record. The log must keep the oldest such
  * record and all later ones.
  */
-public final class PayloadTable {
+public final class PayloadRefCounts {
     /** The payloads of one log record. Instances that come from rows have spans of their own. */
     static final class Span {
         long logOffset = -1;

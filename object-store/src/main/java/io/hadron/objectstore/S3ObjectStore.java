@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A store in an S3 bucket. */
-public final class S3Store implements ObjectStore {
+public final class S3ObjectStore implements ObjectStore {
     public static final String SCHEME = S3Location.SCHEME;
 
     /** Tells a repeated upload whose answer was lost from the upload of another writer. */
@@ -33,7 +33,7 @@ public final class S3Store implements ObjectStore {
     private final Consumer<String> say;
     private volatile @Nullable S3Lease lease;
 
-    S3Store(S3Location place, AwsSettings settings, S3Timeouts times, Consumer<String> say)
+    S3ObjectStore(S3Location place, AwsSettings settings, S3Timeouts times, Consumer<String> say)
             throws InterruptedIOException {
         this.place = place;
         this.calls = S3RetryingClient.open(settings, times, say);
@@ -50,13 +50,13 @@ public final class S3Store implements ObjectStore {
      * @param environment the source of the {@code AWS_} variables
      * @param say receives a line for each long wait
      */
-    public static S3Store open(
+    public static S3ObjectStore open(
             String url,
             @Nullable String endpoint,
             Map<String, String> environment,
             Consumer<String> say)
             throws InterruptedIOException {
-        return new S3Store(
+        return new S3ObjectStore(
                 S3Location.of(url), new AwsSettings(environment, endpoint), S3Timeouts.USUAL, say);
     }
 
@@ -94,7 +94,7 @@ public final class S3Store implements ObjectStore {
                                 + location()
                                 + ": the answer is not a listing of S3; check the endpoint");
             }
-            ObjectNames.checkCount(entries.size(), location());
+            StoredNameRules.checkCount(entries.size(), location());
             if (!more || entries.size() >= limit) {
                 entries.sort(Comparator.comparing(Entry::name));
                 return entries.subList(0, Math.min(limit, entries.size()));
@@ -120,7 +120,9 @@ public final class S3Store implements ObjectStore {
             }
             String name = key.substring(place.prefix().length());
             // Consoles store a folder as an empty object.
-            if (!key.endsWith("/") && !name.equals(ObjectNames.LOCK) && name.compareTo(after) > 0) {
+            if (!key.endsWith("/")
+                    && !name.equals(StoredNameRules.LOCK)
+                    && name.compareTo(after) > 0) {
                 entries.add(new Entry(name, object.size()));
             }
         }
@@ -196,7 +198,7 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public Upload create(String name) throws IOException {
-        ObjectNames.checked(name);
+        StoredNameRules.checked(name);
         return new S3Upload(temporary, body -> putNew(name, body));
     }
 

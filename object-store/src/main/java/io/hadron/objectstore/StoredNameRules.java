@@ -3,10 +3,10 @@ package io.hadron.objectstore;
 import java.io.IOException;
 
 /** The rules for names that all stores share. */
-final class ObjectNames {
+final class StoredNameRules {
     static final String LOCK = ".hadron-lock";
 
-    private ObjectNames() {}
+    private StoredNameRules() {}
 
     /** Refuses a name that could leave the store: names may come from a manifest. */
     static String checked(String name) throws IOException {

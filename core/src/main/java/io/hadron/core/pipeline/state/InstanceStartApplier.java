@@ -11,10 +11,10 @@ import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.model.TimelineNote;
 
 /** Applies the entries that start instances and end their delays. */
-final class StartApplier {
-    private final PayloadTable payloads;
+final class InstanceStartApplier {
+    private final PayloadRefCounts payloads;
 
-    StartApplier(PayloadTable payloads) {
+    InstanceStartApplier(PayloadRefCounts payloads) {
         this.payloads = payloads;
     }
 

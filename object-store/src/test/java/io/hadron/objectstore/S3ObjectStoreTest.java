@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs against MinIO over TLS. MinIO checks signatures and conditions. */
 @Tag("slow")
-class S3StoreTest extends StoreContract {
+class S3ObjectStoreTest extends StoreContract {
     private static Minio minio;
 
     private final String destination = "s3://bucket/ü +&*~%=/" + UUID.randomUUID() + "/";
@@ -44,11 +44,11 @@ class S3StoreTest extends StoreContract {
 
     @Test
     void aLockThatIsNotRenewedIsTakenOver() throws IOException {
-        store.put(ObjectNames.LOCK, "killed 1".getBytes(UTF_8));
+        store.put(StoredNameRules.LOCK, "killed 1".getBytes(UTF_8));
         List<String> said = new CopyOnWriteArrayList<>();
         var times = new S3Timeouts(Duration.ZERO, Duration.ofMinutes(1), Duration.ofMillis(300));
         try (var next =
-                new S3Store(
+                new S3ObjectStore(
                         S3Location.of(destination),
                         new AwsSettings(minio.environment, minio.endpoint),
                         times,
@@ -80,7 +80,8 @@ class S3StoreTest extends StoreContract {
     @Test
     void theProbeOfConditionsReportsNoFailure() throws IOException {
         List<String> said = new CopyOnWriteArrayList<>();
-        try (var quiet = S3Store.open(destination, minio.endpoint, minio.environment, said::add)) {
+        try (var quiet =
+                S3ObjectStore.open(destination, minio.endpoint, minio.environment, said::add)) {
             quiet.lock();
             quiet.put("a", new byte[1]);
         }
