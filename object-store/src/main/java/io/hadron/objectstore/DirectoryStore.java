@@ -76,7 +76,7 @@ public final class DirectoryStore implements ObjectStore {
 
     /** The folders of file systems are often unreadable, or repeat all files. */
     private static boolean isHidden(String name) {
-        return name.startsWith(DirectoryUpload.PREFIX)
+        return name.startsWith(AtomicFileWrite.PREFIX)
                 || name.startsWith(".Trash")
                 || Set.of(StoredNameRules.LOCK, "lost+found", ".snapshot", ".zfs").contains(name);
     }
@@ -129,7 +129,7 @@ public final class DirectoryStore implements ObjectStore {
         confirmLock();
         try {
             DurableFolders.createPrivate(root);
-            return new DirectoryUpload(root, file);
+            return new AtomicFileWrite(root, file);
         } catch (IOException e) {
             throw FileErrorMessages.cannot("write", file, e);
         }
@@ -208,7 +208,7 @@ public final class DirectoryStore implements ObjectStore {
 
     private void removeUploads() throws IOException {
         try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(root, DirectoryUpload.PREFIX + "*")) {
+                Files.newDirectoryStream(root, AtomicFileWrite.PREFIX + "*")) {
             for (Path file : files) {
                 Files.deleteIfExists(file);
             }

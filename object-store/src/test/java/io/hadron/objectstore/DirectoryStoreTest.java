@@ -21,7 +21,7 @@ class DirectoryStoreTest extends StoreContract {
     @Test
     void aNewDirectoryIsPrivateAndKeepsNoLeftovers() throws IOException {
         store.put("chain/a", new byte[1]);
-        Files.createFile(folder.resolve("backups/" + DirectoryUpload.PREFIX + "killed"));
+        Files.createFile(folder.resolve("backups/" + AtomicFileWrite.PREFIX + "killed"));
         store.lock();
         store.delete("chain/a");
 

@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.EventRoutingInput;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.model.InputEvent;
@@ -80,7 +80,7 @@ final class EventExchange {
         }
         InputEvent event = read.event();
         var input =
-                new EventInput.Reached(
+                new EventRoutingInput.Reached(
                         read,
                         siblings.count() == 1,
                         siblings.keptUntilMs(event.offset(), view),

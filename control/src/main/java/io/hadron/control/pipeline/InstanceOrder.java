@@ -4,11 +4,11 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.OrderGiven;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
-import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
@@ -113,15 +113,15 @@ record InstanceOrder(
                                 who)));
     }
 
-    private TaskResolution resolution(int item) throws OutputChecks.Refused {
+    private DefiniteTaskResult resolution(int item) throws OutputChecks.Refused {
         TaskReport result = request.getResult();
         if (result.getKind() == TaskReportKind.TASK_REJECT) {
-            return new TaskResolution.Rejected(result.getReason());
+            return new DefiniteTaskResult.Rejected(result.getReason());
         }
         PipelinesView.Held parked =
                 writer.view.parked(id(), request.getOffset(), request.getStage(), item);
         if (parked == null) {
-            return new TaskResolution.Done(
+            return new DefiniteTaskResult.Done(
                     0, List.of(), List.of()); // the machine names the obstacle
         }
         return new OutputChecks(writer, parked, result)

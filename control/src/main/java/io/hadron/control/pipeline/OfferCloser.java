@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.EventRoutingInput;
 import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
@@ -47,7 +47,7 @@ final class OfferCloser implements InputReader.Receiver {
             siblings.note(unclaimed);
             unclaimed = null;
         }
-        siblings.writer.step(new EventInput.CloseOffers(siblings.id, end));
+        siblings.writer.step(new EventRoutingInput.CloseOffers(siblings.id, end));
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.hadron.control.pipeline;
 
 import com.google.protobuf.ByteString;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.EventRoutingInput;
 import io.hadron.core.pipeline.model.EventOfferPosition;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineLimits;
@@ -83,11 +83,11 @@ final class OfferPages implements InputReader.Receiver {
         }
         // A deposed leader does not know the end of the input. It cannot commit this entry.
         if (ask.getTakenCount() > 0 || ask.getUntil() == Long.MAX_VALUE) {
-            siblings.writer.step(new EventInput.Claim(siblings.id, ask.getTakenList()));
+            siblings.writer.step(new EventRoutingInput.Claim(siblings.id, ask.getTakenList()));
         }
         if (ask.getTakenCount() > 0 && ask.getOrigin() != 0 && partition != siblings.own) {
             siblings.writer.step(
-                    new EventInput.Hand(
+                    new EventRoutingInput.Hand(
                             siblings.id,
                             partition,
                             new EventOfferPosition(ask.getPassed(), ask.getTakenList())));
@@ -122,7 +122,7 @@ final class OfferPages implements InputReader.Receiver {
             return false;
         }
         // A deposed leader has a short input too. It cannot commit this entry.
-        siblings.writer.step(new EventInput.Claim(siblings.id, List.of()));
+        siblings.writer.step(new EventRoutingInput.Claim(siblings.id, List.of()));
         send(EventPage.newBuilder().setNumber(ask.getNumber()).setCut(true), next);
         return true;
     }

@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.EventRoutingInput;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.model.EventOfferPosition;
@@ -193,9 +193,9 @@ final class OfferReader {
         sight = new SeenInputPrefix(cut.getNext(), cut.getOrigin());
         cursor = Math.min(old.passed(), sight.end());
         List<Long> taken = old.taken().stream().filter(offset -> offset < sight.end()).toList();
-        writer.step(new EventInput.SeeOffers(siblings.id, partition, sight));
+        writer.step(new EventRoutingInput.SeeOffers(siblings.id, partition, sight));
         writer.step(
-                new EventInput.PassOffers(
+                new EventRoutingInput.PassOffers(
                         siblings.id, partition, new EventOfferPosition(cursor, taken)));
         open = new OpenOffers();
         largeBytes = 0;
@@ -248,9 +248,9 @@ final class OfferReader {
                             Math.max(old.passed(), Math.min(cursor, open.first())), taken);
             if (!position.equals(view.strays().sources().get(partition))) {
                 if (sight.origin() != 0) {
-                    writer.step(new EventInput.SeeOffers(siblings.id, partition, sight));
+                    writer.step(new EventRoutingInput.SeeOffers(siblings.id, partition, sight));
                 }
-                writer.step(new EventInput.PassOffers(siblings.id, partition, position));
+                writer.step(new EventRoutingInput.PassOffers(siblings.id, partition, position));
             }
             writer.limit();
         }
@@ -273,7 +273,7 @@ final class OfferReader {
         var read =
                 new PipelineInput.EventRead(
                         siblings.id, input(event, event.getDueMs()), event.getType(), bytes);
-        if (writer.step(new EventInput.Forward(read, source, below))
+        if (writer.step(new EventRoutingInput.Forward(read, source, below))
                 instanceof PipelineOutcome.Accepted) {
             return true;
         }

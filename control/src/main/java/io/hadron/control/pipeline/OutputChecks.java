@@ -8,7 +8,7 @@ import io.hadron.core.model.Names;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
-import io.hadron.core.pipeline.decide.TaskResolution;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry.Piece;
 import io.hadron.core.pipeline.model.PipelineLimits;
@@ -53,7 +53,7 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
     }
 
     /** Checks all outputs of the report, and puts them into the declared order. */
-    TaskResolution.Done result(List<ReportedOutput> outputs) throws Refused {
+    DefiniteTaskResult.Done result(List<ReportedOutput> outputs) throws Refused {
         int absent = absent();
         List<StageSpec.Output> declared = held.spec().outputs();
         List<Piece> pieces = new ArrayList<>(outputs.size());
@@ -72,7 +72,7 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         if (excess != null) {
             throw new Refused(ErrorCode.OUTPUTS_MISMATCH, excess);
         }
-        return new TaskResolution.Done(absent, pieces, bytes);
+        return new DefiniteTaskResult.Done(absent, pieces, bytes);
     }
 
     /**

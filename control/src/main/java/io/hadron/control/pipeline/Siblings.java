@@ -4,7 +4,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.EventRoutingInput;
 import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.peer.EventMessage;
@@ -85,6 +85,6 @@ final class Siblings {
     }
 
     void note(StrayEventReport stray) {
-        writer.step(new EventInput.NoteStray(id, stray));
+        writer.step(new EventRoutingInput.NoteStray(id, stray));
     }
 }

@@ -5,11 +5,11 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.decide.ConnectedWorker;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.Purpose;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.RetryChoice;
-import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -248,7 +248,7 @@ final class TaskReports {
             // This frees the place of the stale task. A return would say that it has not run.
             return accepts(new PipelineInput.Fail(worker, report.getToken(), 0, "", BACK_OFF));
         }
-        TaskResolution.Done done = new OutputChecks(writer, held, report).result(outputs);
+        DefiniteTaskResult.Done done = new OutputChecks(writer, held, report).result(outputs);
         List<TargetPartition> targets = new ArrayList<>(outputs.size());
         for (PipelineEntry.Piece piece : done.pieces()) {
             TargetPartition target = piece.target();

@@ -7,9 +7,9 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.model.EventEntry;
 import io.hadron.core.pipeline.model.EventEntryCodec;
 import io.hadron.core.pipeline.model.EventOfferPosition;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Test;
 /** The entries of events keep their bytes, and snapshots keep what the entries have built. */
 class EventFormatTest {
     /** The entries of feature level 14. */
-    private static final List<EventEntry> HISTORY =
+    private static final List<EventRoutingEntry> HISTORY =
             List.of(
-                    new EventEntry.OffersSeen(new ObjectId(5), 2, new SeenInputPrefix(9, 3)),
-                    new EventEntry.Handed(
+                    new EventRoutingEntry.OffersSeen(new ObjectId(5), 2, new SeenInputPrefix(9, 3)),
+                    new EventRoutingEntry.Handed(
                             new ObjectId(5), 1, new EventOfferPosition(4, List.of(7L))));
 
     private static final String RECORD =
@@ -45,19 +45,19 @@ class EventFormatTest {
     private static final EventOfferPosition POSITION = new EventOfferPosition(6, List.of(5L));
     private static final List<PipelineEntry> ENTRIES =
             List.of(
-                    new EventEntry.Forwarded(
+                    new EventRoutingEntry.Forwarded(
                             new PipelineEntry.Received(ID, 1_000, EVENT, "ok", Long.MAX_VALUE), 2),
-                    new EventEntry.OffersPassed(ID, 2, POSITION),
-                    new EventEntry.Withdrawn(ID, 0, -3, 2_000, 1_000, "stop"),
-                    new EventEntry.WithdrawalDue(ID, 0),
-                    new EventEntry.Withdrawn(ID, 0, -5, 3_000, 1_000, "stop"),
-                    new EventEntry.Offered(ID, 1, -8, 0, true),
-                    new EventEntry.Offered(ID, 2, -8, 7_000, true),
-                    new EventEntry.Offered(ID, 4, -9, 0, false),
-                    new EventEntry.Offered(ID, 6, -9, 0, false),
-                    new EventEntry.Claimed(ID, List.of(5L)),
-                    new EventEntry.OffersClosed(ID, 2),
-                    new EventEntry.StrayNoted(ID, STRAY));
+                    new EventRoutingEntry.OffersPassed(ID, 2, POSITION),
+                    new EventRoutingEntry.Withdrawn(ID, 0, -3, 2_000, 1_000, "stop"),
+                    new EventRoutingEntry.WithdrawalDue(ID, 0),
+                    new EventRoutingEntry.Withdrawn(ID, 0, -5, 3_000, 1_000, "stop"),
+                    new EventRoutingEntry.Offered(ID, 1, -8, 0, true),
+                    new EventRoutingEntry.Offered(ID, 2, -8, 7_000, true),
+                    new EventRoutingEntry.Offered(ID, 4, -9, 0, false),
+                    new EventRoutingEntry.Offered(ID, 6, -9, 0, false),
+                    new EventRoutingEntry.Claimed(ID, List.of(5L)),
+                    new EventRoutingEntry.OffersClosed(ID, 2),
+                    new EventRoutingEntry.StrayNoted(ID, STRAY));
 
     @Test
     void theEntriesKeepTheirBytes() {
@@ -65,7 +65,7 @@ class EventFormatTest {
         assertThat(PipelineLogCodec.entries(ByteBuffer.wrap(record))).isEqualTo(ENTRIES);
         assertThat(ENTRIES.stream().<Class<?>>map(Object::getClass))
                 .contains(
-                        Stream.of(EventEntry.class.getPermittedSubclasses())
+                        Stream.of(EventRoutingEntry.class.getPermittedSubclasses())
                                 .filter(type -> HISTORY.stream().noneMatch(type::isInstance))
                                 .toArray(Class<?>[]::new));
         assertThat(HexFormat.of().formatHex(record)).isEqualTo(RECORD.replace("\n", ""));

@@ -7,10 +7,10 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.ConnectedWorker;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.RetryChoice;
-import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
@@ -205,7 +205,7 @@ class FlowRig extends Rig {
         step(new PipelineInput.TimePassed(0));
     }
 
-    PipelineOutcome resolve(String stage, int item, TaskResolution result) {
+    PipelineOutcome resolve(String stage, int item, DefiniteTaskResult result) {
         return step(new PipelineInput.Resolve(ID, 0, stage, item, result, "me")).outcome();
     }
 

@@ -3,8 +3,8 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
@@ -67,7 +67,7 @@ class OutcomeFormatTest {
         rig.failOver();
         rig.tick(Rig.TIMEOUT_MS);
         rig.lose("charge", 3);
-        rig.resolve("charge", -1, new TaskResolution.Rejected("none"));
+        rig.resolve("charge", -1, new DefiniteTaskResult.Rejected("none"));
         rig.give(Order.REDRIVE, 0, "");
         rig.run("charge", 1, 1);
         rig.step(new PipelineInput.ForgetIds(Rig.ID, true));

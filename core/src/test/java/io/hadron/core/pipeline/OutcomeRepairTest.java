@@ -2,7 +2,7 @@ package io.hadron.core.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.pipeline.decide.TaskResolution;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import java.util.List;
@@ -57,7 +57,7 @@ class OutcomeRepairTest {
         rig.resolve(
                 "ship",
                 -1,
-                new TaskResolution.Done(
+                new DefiniteTaskResult.Done(
                         0,
                         List.of(new PipelineEntry.Piece(0, Rig.TARGET, 1)),
                         List.of(Rig.bytes("x"))));

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.ConnectedWorker;
-import io.hadron.core.pipeline.decide.EventInput;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
+import io.hadron.core.pipeline.decide.EventRoutingInput;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.Purpose;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.RetryChoice;
-import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
@@ -207,9 +207,9 @@ final class RandomPlay {
                     new PipelineInput.EventRead(
                             ID, event(0), "e" + random.nextInt(3), Rig.bytes("mail"));
             if (level13() && oneIn(3)) {
-                rig.step(new EventInput.Forward(read, 1, rig.view().head()));
+                rig.step(new EventRoutingInput.Forward(read, 1, rig.view().head()));
             } else {
-                rig.step(level13() ? new EventInput.Reached(read, oneIn(2), 0, 3) : read);
+                rig.step(level13() ? new EventRoutingInput.Reached(read, oneIn(2), 0, 3) : read);
             }
             rig.unmatched(1);
         }
@@ -328,7 +328,7 @@ final class RandomPlay {
     }
 
     private PipelineInput completion(Job job) {
-        TaskResolution.Done done = result(job.spec);
+        DefiniteTaskResult.Done done = result(job.spec);
         PipelinesView.Held task = job.worker.task(job.token);
         return task != null && !task.workflow()
                 ? new PipelineInput.Complete(
@@ -341,7 +341,7 @@ final class RandomPlay {
                         job.worker, job.token, 5, done.absent(), done.pieces(), done.bytes());
     }
 
-    private TaskResolution.Done result(StageSpec stage) {
+    private DefiniteTaskResult.Done result(StageSpec stage) {
         int absent = 0;
         List<PipelineEntry.Piece> pieces = new ArrayList<>();
         for (int i = 0; i < stage.outputs().size(); i++) {
@@ -356,7 +356,7 @@ final class RandomPlay {
                                         i, output.stream() == null ? null : Rig.TARGET, 3)));
             }
         }
-        return new TaskResolution.Done(
+        return new DefiniteTaskResult.Done(
                 absent, pieces, pieces.stream().map(_ -> Rig.bytes("out")).toList());
     }
 
@@ -397,7 +397,8 @@ final class RandomPlay {
                                 .filter(each -> instance.isAt(each.name(), true))
                                 .toList());
         int item = instance.work(instance.graph().spec().stageIndex(stage.name())).item();
-        TaskResolution result = oneIn(2) ? result(stage) : new TaskResolution.Rejected("no");
+        DefiniteTaskResult result =
+                oneIn(2) ? result(stage) : new DefiniteTaskResult.Rejected("no");
         if (rig.accepts(
                 new PipelineInput.Resolve(
                         ID, instance.offset(), stage.name(), item, result, "me"))) {

@@ -3,10 +3,10 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.decide.AssignedTask;
+import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.RetryChoice;
-import io.hadron.core.pipeline.decide.TaskResolution;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.state.WorkflowTaskInputs;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class UnknownOutcomeTest {
     private static final String CHARGE = "charge out=paid";
     private static final String REFUND = "refund on=ship needs=charge.paid";
-    private static final TaskResolution PAID =
-            new TaskResolution.Done(
+    private static final DefiniteTaskResult PAID =
+            new DefiniteTaskResult.Done(
                     0, List.of(new PipelineEntry.Piece(0, null, 5)), List.of(Rig.bytes("found")));
 
     private FlowRig rig = FlowRig.safeguarded(false, CHARGE, "ship after=charge", REFUND);
@@ -42,7 +42,7 @@ class UnknownOutcomeTest {
         assertThat(rig.view().uncertain("charge")).isOne();
         rig.resolve("charge", -1, PAID);
         assertThat(rig.resolve("charge", -1, PAID)).isEqualTo(new PipelineOutcome.Applied(false));
-        assertThat(rig.resolve("charge", -1, new TaskResolution.Rejected("no")))
+        assertThat(rig.resolve("charge", -1, new DefiniteTaskResult.Rejected("no")))
                 .isInstanceOf(PipelineOutcome.Unfit.class);
         assertThat(rig.run("refund")).containsExactly("found");
         assertThat(rig.view().uncertain("charge")).isZero();
@@ -118,7 +118,7 @@ class UnknownOutcomeTest {
         rig.lose("ship", 3);
         rig.reject(rig.task("mail"));
         rig.expect(0, "PARKED: PARKED FAILED PENDING");
-        rig.resolve("ship", -1, new TaskResolution.Rejected("not in the books"));
+        rig.resolve("ship", -1, new DefiniteTaskResult.Rejected("not in the books"));
         rig.expect(0, "RUNNING: FAILED FAILED READY");
     }
 

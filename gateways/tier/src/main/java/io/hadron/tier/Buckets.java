@@ -1,6 +1,6 @@
 package io.hadron.tier;
 
-import io.hadron.objectstore.SharedDirectory;
+import io.hadron.objectstore.SharedDirectoryStore;
 import io.hadron.objectstore.SharedStore;
 import io.hadron.server.config.TierConfig;
 import io.hadron.server.node.TierService;
@@ -19,7 +19,7 @@ public final class Buckets implements TierService {
 
     static StoreBucket open(TierConfig config, Map<String, String> environment, Duration patience) {
         if (config.isDirectory()) {
-            SharedStore directory = new SharedDirectory(Path.of(config.url()));
+            SharedStore directory = new SharedDirectoryStore(Path.of(config.url()));
             return new StoreBucket(directory.location(), () -> directory, patience);
         }
         return new StoreBucket(

@@ -1,7 +1,7 @@
 package io.hadron.tier;
 
 import io.hadron.core.model.FileText;
-import io.hadron.objectstore.SharedBucket;
+import io.hadron.objectstore.SharedS3Store;
 import io.hadron.objectstore.SharedStore;
 import io.hadron.server.config.TierConfig;
 import java.io.IOException;
@@ -69,7 +69,7 @@ final class S3Access implements StoreAccess {
         }
         if (store == null || !current.equals(variables) || !trusted.equals(authorities)) {
             // Open requests go on with the old client, which owns no threads or connections.
-            store = new SharedBucket(config.url(), current);
+            store = new SharedS3Store(config.url(), current);
             variables = current;
             authorities = trusted;
         }

@@ -10,7 +10,7 @@ import io.hadron.control.tier.TierBucket.Done;
 import io.hadron.control.tier.TierBucket.Entry;
 import io.hadron.control.tier.TierBucket.Failed;
 import io.hadron.launch.FileTrees;
-import io.hadron.objectstore.SharedDirectory;
+import io.hadron.objectstore.SharedDirectoryStore;
 import io.hadron.tier.BlockingBucket.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -111,7 +111,7 @@ class DirectoryBucketTest extends BucketContract {
                     waiting.incrementAndGet();
                     var _ = back.join();
                     var _ = Thread.interrupted();
-                    return new SharedDirectory(root);
+                    return new SharedDirectoryStore(root);
                 };
         return new BlockingBucket(new StoreBucket("share", access, patience));
     }

@@ -1,7 +1,7 @@
 package io.hadron.tier;
 
 import io.hadron.launch.FileTrees;
-import io.hadron.objectstore.SharedDirectory;
+import io.hadron.objectstore.SharedDirectoryStore;
 import io.hadron.operations.Call;
 import io.hadron.server.fixture.InProcessCluster;
 import io.hadron.server.fixture.InProcessNode;
@@ -63,7 +63,7 @@ public final class TieredCluster extends InProcessCluster implements Call {
 
     /** Returns the packs of all streams, in the order of their names. */
     public List<Path> packs() {
-        try (var store = new SharedDirectory(directory);
+        try (var store = new SharedDirectoryStore(directory);
                 var homes = Files.newDirectoryStream(directory, Files::isDirectory)) {
             List<Path> packs = new ArrayList<>();
             for (Path home : homes) {

@@ -1,7 +1,7 @@
 package io.hadron.core.pipeline.decide;
 
 import io.hadron.core.machine.MachineClock;
-import io.hadron.core.pipeline.model.EventEntry;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.WorkflowGraph;
@@ -22,32 +22,36 @@ record EventRouter(
     /** Stands for the operator in the timeline. */
     private static final String WHO = "cancelOn";
 
-    PipelineStep step(EventInput input) {
+    PipelineStep step(EventRoutingInput input) {
         boolean placed = true;
         switch (input) {
-            case EventInput.Reached in -> placed = reached(in);
-            case EventInput.Forward in -> placed = forward(in);
-            case EventInput.Claim in ->
+            case EventRoutingInput.Reached in -> placed = reached(in);
+            case EventRoutingInput.Forward in -> placed = forward(in);
+            case EventRoutingInput.Claim in ->
                     record.decideLazily(
-                            new EventEntry.Claimed(in.pipeline(), List.copyOf(in.offsets())));
-            case EventInput.CloseOffers in ->
-                    record.decide(new EventEntry.OffersClosed(in.pipeline(), in.below()));
-            case EventInput.PassOffers in ->
+                            new EventRoutingEntry.Claimed(
+                                    in.pipeline(), List.copyOf(in.offsets())));
+            case EventRoutingInput.CloseOffers in ->
+                    record.decide(new EventRoutingEntry.OffersClosed(in.pipeline(), in.below()));
+            case EventRoutingInput.PassOffers in ->
                     record.decideLazily(
-                            new EventEntry.OffersPassed(in.pipeline(), in.source(), in.position()));
-            case EventInput.SeeOffers in ->
+                            new EventRoutingEntry.OffersPassed(
+                                    in.pipeline(), in.source(), in.position()));
+            case EventRoutingInput.SeeOffers in ->
                     record.decideLazily(
-                            new EventEntry.OffersSeen(in.pipeline(), in.source(), in.sight()));
-            case EventInput.Hand in ->
+                            new EventRoutingEntry.OffersSeen(
+                                    in.pipeline(), in.source(), in.sight()));
+            case EventRoutingInput.Hand in ->
                     record.decideLazily(
-                            new EventEntry.Handed(in.pipeline(), in.taker(), in.position()));
-            case EventInput.NoteStray in ->
-                    record.decideLazily(new EventEntry.StrayNoted(in.pipeline(), in.stray()));
+                            new EventRoutingEntry.Handed(in.pipeline(), in.taker(), in.position()));
+            case EventRoutingInput.NoteStray in ->
+                    record.decideLazily(
+                            new EventRoutingEntry.StrayNoted(in.pipeline(), in.stray()));
         }
         return placed ? PipelineStep.ACCEPTED : PipelineStep.STALE;
     }
 
-    private boolean reached(EventInput.Reached input) {
+    private boolean reached(EventRoutingInput.Reached input) {
         InputEvent event = input.read().event();
         PartitionPipeline pipeline = state.require(input.read().pipeline());
         OfferedEvents offers = pipeline.strays().offers;
@@ -69,7 +73,7 @@ record EventRouter(
             return blurred;
         }
         record.decideLazily(
-                new EventEntry.Offered(
+                new EventRoutingEntry.Offered(
                         pipeline.id,
                         event.offset(),
                         event.keyHash(),
@@ -92,14 +96,15 @@ record EventRouter(
         boolean claimed = cancels || isRepeat(pipeline, entry.event(), InputEvent.HERE);
         if (claimed && !pipeline.strays().offers.isMarked(entry.event().offset())) {
             record.decideLazily(
-                    new EventEntry.Claimed(pipeline.id, List.of(entry.event().offset())));
+                    new EventRoutingEntry.Claimed(pipeline.id, List.of(entry.event().offset())));
         }
         return claimed;
     }
 
-    private boolean forward(EventInput.Forward input) {
+    private boolean forward(EventRoutingInput.Forward input) {
         PartitionPipeline pipeline = state.require(input.read().pipeline());
-        var entry = new EventEntry.Forwarded(entry(input.read(), input.below()), input.source());
+        var entry =
+                new EventRoutingEntry.Forwarded(entry(input.read(), input.below()), input.source());
         boolean cancels = cancel(pipeline, entry.received(), input.source());
         if (input.read().bytes().hasRemaining() && !pipeline.waits.receivers(entry, 1).isEmpty()) {
             record.decide(entry, List.of(input.read().bytes()));
@@ -149,7 +154,7 @@ record EventRouter(
                 pipeline.instances.letters(event.keyHash(), event.keyCheck())) {
             if (meant.test(letter)) {
                 record.decide(
-                        new EventEntry.Withdrawn(
+                        new EventRoutingEntry.Withdrawn(
                                 pipeline.id,
                                 letter.offset,
                                 mark,
@@ -175,7 +180,7 @@ record EventRouter(
                 compensate(pipeline, instance);
             } else if (!instance.phase().isEnded()) {
                 record.decide(
-                        new EventEntry.Withdrawn(
+                        new EventRoutingEntry.Withdrawn(
                                 pipeline.id,
                                 instance.offset,
                                 mark,
@@ -216,7 +221,7 @@ record EventRouter(
         if (mailbox == null || mailbox.cancelAtMs() > instance.requireFlow().wakeMs()) {
             return false;
         }
-        record.decide(new EventEntry.WithdrawalDue(pipeline.id, instance.offset));
+        record.decide(new EventRoutingEntry.WithdrawalDue(pipeline.id, instance.offset));
         compensate(pipeline, instance);
         return true;
     }

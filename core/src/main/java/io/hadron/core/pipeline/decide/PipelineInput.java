@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface PipelineInput {
     /** These have a file of their own. */
-    sealed interface OfEvents extends PipelineInput permits EventInput {}
+    sealed interface OfEvents extends PipelineInput permits EventRoutingInput {}
 
     /**
      * Makes a pipeline without instances wait for a copy. One that follows drops its unfinished
@@ -183,7 +183,7 @@ public sealed interface PipelineInput {
             long offset,
             String stage,
             int item,
-            TaskResolution result,
+            DefiniteTaskResult result,
             String who)
             implements PipelineInput {}
 

@@ -105,7 +105,7 @@ public final class PipelineLeader {
                     intake.pass(in.pipeline(), in.from(), in.to(), Reading.UNDECIDED);
             case PipelineInput.RangeLost in ->
                     intake.pass(in.pipeline(), in.from(), in.to(), Reading.LOST);
-            case EventInput in -> step = waits.events().step(in);
+            case EventRoutingInput in -> step = waits.events().step(in);
             case PipelineInput.EventRead in -> waits.read(in);
             case PipelineInput.EventScouted in -> waits.scouted(in);
             case PipelineInput.TriggerScouted in -> waits.scouted(in);

@@ -31,7 +31,7 @@ record ResolutionDecider(PipelineState state, OpenLogRecord record, MachineClock
                             : PipelineOutcome.Refusal.TRUNCATED);
         }
         StageRun run = pipeline.readTask(input.offset(), input.stage(), input.item());
-        boolean rejects = input.result() instanceof TaskResolution.Rejected;
+        boolean rejects = input.result() instanceof DefiniteTaskResult.Rejected;
         if (run != null
                 && run.is(StageRunFlag.RESOLVED)
                 && run.is(StageRunFlag.REJECTED) == rejects) {
@@ -46,11 +46,11 @@ record ResolutionDecider(PipelineState state, OpenLogRecord record, MachineClock
         long now = clock.nowMs();
         record.decide(new PipelineEntry.Reopened(ref, now, input.who()));
         switch (input.result()) {
-            case TaskResolution.Rejected(String reason) -> {
+            case DefiniteTaskResult.Rejected(String reason) -> {
                 record.decide(new PipelineEntry.Marked(ref, now, PipelineEntry.Fact.REJECTED));
                 record.decide(new PipelineEntry.GivenUp(ref, now, 0, TimelineNote.shorten(reason)));
             }
-            case TaskResolution.Done done ->
+            case DefiniteTaskResult.Done done ->
                     record.decide(
                             instance.flow() != null
                                     ? new PipelineEntry.Produced(
@@ -61,7 +61,7 @@ record ResolutionDecider(PipelineState state, OpenLogRecord record, MachineClock
         return PipelineStep.ACCEPTED;
     }
 
-    private static List<PipelineEntry.Out> outs(TaskResolution.Done done) {
+    private static List<PipelineEntry.Out> outs(DefiniteTaskResult.Done done) {
         return done.pieces().stream()
                 .map(piece ->
                         new PipelineEntry.Out(Objects.requireNonNull(piece.target()), piece.size()))

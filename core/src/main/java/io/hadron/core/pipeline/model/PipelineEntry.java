@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface PipelineEntry {
     /** These have a file of their own. */
-    sealed interface OfEvents extends PipelineEntry permits EventEntry {}
+    sealed interface OfEvents extends PipelineEntry permits EventRoutingEntry {}
 
     /** These have a file of their own too. */
     sealed interface OfCopies extends PipelineEntry permits CopyEntry {}

@@ -114,7 +114,7 @@ public final class PipelineLogCodec {
             }
             case PipelineEntry.OfWorkflow e -> WorkflowEntryCodec.write(out, e);
             case PipelineEntry.OutcomeEntry e -> OutcomeEntryCodec.write(out, e);
-            case EventEntry e -> EventEntryCodec.write(out, e);
+            case EventRoutingEntry e -> EventEntryCodec.write(out, e);
             case CopyEntry e -> CopyEntry.write(out, e);
             case PipelineEntry.KeysChosen e -> {
                 numbers(out, 55, e.pipeline().value());

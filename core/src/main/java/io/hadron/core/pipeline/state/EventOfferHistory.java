@@ -2,8 +2,8 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
-import io.hadron.core.pipeline.model.EventEntry;
 import io.hadron.core.pipeline.model.EventOfferPosition;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.SeenInputPrefix;
@@ -53,7 +53,7 @@ public final class EventOfferHistory {
         return sights.isEmpty() && reached.isEmpty();
     }
 
-    void seen(EventEntry.OffersSeen entry) {
+    void seen(EventRoutingEntry.OffersSeen entry) {
         sights.put(entry.source(), entry.sight());
         keptOf(entry.source()).removeIf(offset -> offset >= entry.sight().end());
     }
@@ -78,7 +78,7 @@ public final class EventOfferHistory {
         return taken != null && taken.contains(offset);
     }
 
-    void handed(EventEntry.Handed entry) {
+    void handed(EventRoutingEntry.Handed entry) {
         reached.merge(entry.taker(), entry.position().passed(), Math::max);
         List<Long> taken = entry.position().taken();
         // A question may arrive twice.

@@ -3,7 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
-import io.hadron.core.pipeline.model.EventEntry;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.util.Collections;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class OfferedEvents {
     private static final int MOST_WORDS = 8_192;
 
-    /** See {@link EventEntry.Offered}. */
+    /** See {@link EventRoutingEntry.Offered}. */
     public record Listed(long keyHash, long untilMs, boolean claimed) {}
 
     final NavigableMap<Long, Listed> listed = new TreeMap<>();
@@ -58,7 +58,7 @@ public final class OfferedEvents {
         return blurredTo;
     }
 
-    void add(EventEntry.Offered entry) {
+    void add(EventRoutingEntry.Offered entry) {
         if (entry.listed()) {
             list(entry.offset(), new Listed(entry.keyHash(), entry.untilMs(), false));
         } else {

@@ -4,7 +4,7 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.model.CopyEntry;
-import io.hadron.core.pipeline.model.EventEntry;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Begun;
@@ -151,7 +151,7 @@ public final class PipelineState {
                     change(e.ref().pipeline(), e.atMs(), p -> attempts.produced(p, e));
             case PipelineEntry.Received e ->
                     change(e.pipeline(), e.atMs(), p -> p.waits.received(e));
-            case EventEntry e -> event(e);
+            case EventRoutingEntry e -> event(e);
             case CopyEntry e -> copied(require(e.pipeline()), e);
             case PipelineEntry.TimedOut e ->
                     change(e.pipeline(), e.atMs(), p -> p.waits.timedOut(e));
@@ -239,10 +239,10 @@ public final class PipelineState {
         pipeline.settle();
     }
 
-    private void event(EventEntry entry) {
+    private void event(EventRoutingEntry entry) {
         requireRules(PipelineRules.OUTCOMES, "an entry of events");
         Consumer<PartitionPipeline> apply = pipeline -> pipeline.strays.apply(entry);
-        if (entry instanceof EventEntry.Forwarded e) {
+        if (entry instanceof EventRoutingEntry.Forwarded e) {
             change(e.pipeline(), e.received().atMs(), apply);
         } else {
             apply.andThen(PartitionPipeline::settle).accept(require(entry.pipeline()));

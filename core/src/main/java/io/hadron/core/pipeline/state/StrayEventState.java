@@ -3,8 +3,8 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.TypePattern;
-import io.hadron.core.pipeline.model.EventEntry;
 import io.hadron.core.pipeline.model.EventOfferPosition;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
@@ -66,30 +66,30 @@ public final class StrayEventState {
         return forwarded;
     }
 
-    void apply(EventEntry entry) {
+    void apply(EventRoutingEntry entry) {
         switch (entry) {
-            case EventEntry.Forwarded e -> {
+            case EventRoutingEntry.Forwarded e -> {
                 forwarded++;
                 remember(e.received().event().keyHash(), e.received().event().id());
                 pipeline.waits.forwarded(e);
             }
-            case EventEntry.Withdrawn e -> withdrawn(e);
-            case EventEntry.WithdrawalDue e ->
+            case EventRoutingEntry.Withdrawn e -> withdrawn(e);
+            case EventRoutingEntry.WithdrawalDue e ->
                     pipeline.instance(e.offset()).requireFlow().openMailbox().cancelAtMs =
                             WorkflowState.NEVER;
-            case EventEntry.Offered e -> offers.add(e);
-            case EventEntry.Claimed e ->
+            case EventRoutingEntry.Offered e -> offers.add(e);
+            case EventRoutingEntry.Claimed e ->
                     e.offsets()
                             .forEach(offset ->
                                     offers.claim(offset, !pipeline.graph().spec().unique()));
-            case EventEntry.OffersClosed e -> offers.close(e.below());
-            case EventEntry.OffersPassed e -> {
+            case EventRoutingEntry.OffersClosed e -> offers.close(e.below());
+            case EventRoutingEntry.OffersPassed e -> {
                 sources.put(e.source(), e.position());
                 history.passed(e.source(), e.position());
             }
-            case EventEntry.OffersSeen e -> history.seen(e);
-            case EventEntry.Handed e -> history.handed(e);
-            case EventEntry.StrayNoted e -> note(e.stray());
+            case EventRoutingEntry.OffersSeen e -> history.seen(e);
+            case EventRoutingEntry.Handed e -> history.handed(e);
+            case EventRoutingEntry.StrayNoted e -> note(e.stray());
         }
     }
 
@@ -99,7 +99,7 @@ public final class StrayEventState {
         remember(event.keyHash(), event.id());
     }
 
-    private void withdrawn(EventEntry.Withdrawn entry) {
+    private void withdrawn(EventRoutingEntry.Withdrawn entry) {
         PipelineInstance instance = pipeline.instance(entry.offset());
         EventMailbox mailbox = instance.requireFlow().openMailbox();
         mailbox.remember(entry.mark());

@@ -2,7 +2,7 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.EventEntry;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Received;
@@ -69,7 +69,7 @@ public final class WaitApplier {
         return receivers(entry, most, mailbox -> mailbox.takes(entry.event()));
     }
 
-    public List<Long> receivers(EventEntry.Forwarded entry, int most) {
+    public List<Long> receivers(EventRoutingEntry.Forwarded entry, int most) {
         return receivers(
                 entry.received(),
                 most,
@@ -147,7 +147,7 @@ public final class WaitApplier {
                 });
     }
 
-    void forwarded(EventEntry.Forwarded entry) {
+    void forwarded(EventRoutingEntry.Forwarded entry) {
         long mark = EventMailbox.mark(entry.received().event(), entry.source());
         post(
                 entry.received(),

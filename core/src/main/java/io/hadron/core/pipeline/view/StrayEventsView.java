@@ -1,7 +1,7 @@
 package io.hadron.core.pipeline.view;
 
-import io.hadron.core.pipeline.model.EventEntry;
 import io.hadron.core.pipeline.model.EventOfferPosition;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.SeenInputPrefix;
@@ -135,7 +135,9 @@ public final class StrayEventsView {
     /** Tells whether an instance would put the event into its mailbox. */
     public boolean needsBytes(InputEvent event, String type, int source, long below) {
         var received = new PipelineEntry.Received(pipeline.id, 0, event, type, below);
-        return !pipeline.waits.receivers(new EventEntry.Forwarded(received, source), 1).isEmpty();
+        return !pipeline.waits
+                .receivers(new EventRoutingEntry.Forwarded(received, source), 1)
+                .isEmpty();
     }
 
     public boolean hasInstance(long offset) {

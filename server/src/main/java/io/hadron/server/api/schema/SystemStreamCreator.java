@@ -37,7 +37,7 @@ public final class SystemStreamCreator {
     private final ControllerCommands commands;
     private final ServingWaiter serving;
     private final ProducerIdAllocator producerIds;
-    private final ReportStreamCreator reports;
+    private final WorkerReportStreamCreator reports;
     private final ReentrantLock creating = new ReentrantLock();
     private volatile Supplier<CompletableFuture<?>> firstRecords =
             () -> CompletableFuture.completedFuture(true);
@@ -52,7 +52,7 @@ public final class SystemStreamCreator {
         this.commands = commands;
         this.serving = serving;
         this.producerIds = new ProducerIdAllocator(commands);
-        this.reports = new ReportStreamCreator(metadata, fresh, commands, serving);
+        this.reports = new WorkerReportStreamCreator(metadata, fresh, commands, serving);
     }
 
     /**

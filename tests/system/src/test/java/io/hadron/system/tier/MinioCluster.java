@@ -12,7 +12,7 @@ import io.hadron.fixtures.s3.MinioServer;
 import io.hadron.launch.FileTrees;
 import io.hadron.launch.Jvm;
 import io.hadron.objectstore.ObjectStore.Entry;
-import io.hadron.objectstore.SharedBucket;
+import io.hadron.objectstore.SharedS3Store;
 import io.hadron.operations.Call;
 import io.hadron.server.fixture.InProcessBroker;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class MinioCluster extends InProcessBroker implements Call {
     CountingProxy proxy;
 
     /** The tier, without the proxy. */
-    SharedBucket bucket;
+    SharedS3Store bucket;
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
@@ -49,7 +49,7 @@ final class MinioCluster extends InProcessBroker implements Call {
         Path keys = MinioServer.credentials(folder.resolve("keys"));
         bucket =
                 own(
-                        new SharedBucket(
+                        new SharedS3Store(
                                 URL,
                                 Map.of(
                                         "AWS_ENDPOINT_URL_S3",

@@ -2,7 +2,7 @@ package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.model.CopyEntry;
-import io.hadron.core.pipeline.model.EventEntry;
+import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
@@ -136,7 +136,7 @@ public final class WorkflowModel {
             }
             case PipelineEntry.Removed _, PipelineEntry.Restored _, CopyEntry _ ->
                     throw new IllegalStateException("no client causes " + entry);
-            case PipelineEntry.OutcomeEntry _, EventEntry _, PipelineEntry.OfRows _ ->
+            case PipelineEntry.OutcomeEntry _, EventRoutingEntry _, PipelineEntry.OfRows _ ->
                     throw new IllegalStateException(
                             "the model has the rules of level 12: " + entry);
         }

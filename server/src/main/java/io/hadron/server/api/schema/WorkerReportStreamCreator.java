@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Creates the stream of the workers' reports when a client first asks for its leaders. Blocks. */
-record ReportStreamCreator(
+record WorkerReportStreamCreator(
         Supplier<MetadataView> metadata,
         FreshMetadata fresh,
         ControllerCommands commands,

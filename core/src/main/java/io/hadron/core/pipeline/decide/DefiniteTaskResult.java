@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The definite result of a task. */
-public sealed interface TaskResolution {
+public sealed interface DefiniteTaskResult {
     /** The outputs, with one buffer for each piece. See {@link PipelineEntry.Produced}. */
     record Done(int absent, List<PipelineEntry.Piece> pieces, List<ByteBuffer> bytes)
-            implements TaskResolution {}
+            implements DefiniteTaskResult {}
 
     /** The task had no effect, and is given up. */
-    record Rejected(String reason) implements TaskResolution {}
+    record Rejected(String reason) implements DefiniteTaskResult {}
 }

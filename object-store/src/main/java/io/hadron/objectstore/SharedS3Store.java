@@ -9,7 +9,7 @@ import java.util.Map;
  * A shared store in an S3 bucket. Wrong settings are a {@link StoreSettingsException}, which a
  * request may throw too.
  */
-public final class SharedBucket implements SharedStore {
+public final class SharedS3Store implements SharedStore {
     /** A few quick attempts hide a stale connection. The caller reports a longer outage. */
     private static final S3Timeouts TIMES =
             new S3Timeouts(Duration.ofMillis(50), Duration.ofMinutes(1), Duration.ZERO, 3);
@@ -21,7 +21,7 @@ public final class SharedBucket implements SharedStore {
      *
      * @param variables the {@code AWS_} variables
      */
-    public SharedBucket(String url, Map<String, String> variables) throws IOException {
+    public SharedS3Store(String url, Map<String, String> variables) throws IOException {
         store =
                 new S3ObjectStore(
                         S3Location.of(url), new AwsSettings(variables, null), TIMES, _ -> {});

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * that folder, and it is never removed. Any other request fails without its home, so an empty mount
  * point is neither written to nor taken for a loss of files.
  */
-public final class SharedDirectory implements SharedStore {
+public final class SharedDirectoryStore implements SharedStore {
     private static final int PART_BYTES = 256 << 10;
 
     /** One sync of a whole file could take so long that a slow share would look hung. */
@@ -41,7 +41,7 @@ public final class SharedDirectory implements SharedStore {
     private final DirectoryStore files;
     private volatile long nextSweepNanos = System.nanoTime();
 
-    public SharedDirectory(Path root) {
+    public SharedDirectoryStore(Path root) {
         this.root = root.toAbsolutePath();
         this.files = new DirectoryStore(root);
     }
@@ -56,7 +56,7 @@ public final class SharedDirectory implements SharedStore {
         Path file = root.resolve(StoredNameRules.checked(name));
         Path base = requireBase(name);
         removeAbandonedUploads(base);
-        try (DirectoryUpload upload = begin(base, file);
+        try (AtomicFileWrite upload = begin(base, file);
                 InputStream in = content.open()) {
             byte[] part = new byte[PART_BYTES];
             int parts = 0;
@@ -73,16 +73,16 @@ public final class SharedDirectory implements SharedStore {
         }
     }
 
-    private static DirectoryUpload begin(Path base, Path file) throws IOException {
+    private static AtomicFileWrite begin(Path base, Path file) throws IOException {
         try {
-            return new DirectoryUpload(base, file);
+            return new AtomicFileWrite(base, file);
         } catch (IOException e) {
             throw FileErrorMessages.cannot("write", file, e);
         }
     }
 
     /** Returns false if the name exists. */
-    private static boolean commit(DirectoryUpload upload, Path base, Path file) throws IOException {
+    private static boolean commit(AtomicFileWrite upload, Path base, Path file) throws IOException {
         try {
             boolean named = name(upload, base, parent(file));
             // The process that has made a folder or the existing file may have died before its
@@ -96,7 +96,7 @@ public final class SharedDirectory implements SharedStore {
         }
     }
 
-    private static boolean name(DirectoryUpload upload, Path base, Path folder) throws IOException {
+    private static boolean name(AtomicFileWrite upload, Path base, Path folder) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
                 createBelow(base, folder);
@@ -133,7 +133,7 @@ public final class SharedDirectory implements SharedStore {
         nextSweepNanos = System.nanoTime() + ABANDONED.toNanos();
         Instant limit = Instant.now().minus(ABANDONED);
         try (DirectoryStream<Path> uploads =
-                Files.newDirectoryStream(base, DirectoryUpload.PREFIX + "*")) {
+                Files.newDirectoryStream(base, AtomicFileWrite.PREFIX + "*")) {
             for (Path upload : uploads) {
                 BasicFileAttributes found = DirectoryStore.attributes(upload);
                 if (found != null && found.lastModifiedTime().toInstant().isBefore(limit)) {

@@ -12,14 +12,14 @@ import java.util.Objects;
 import java.util.UUID;
 
 /** A file that is written under a temporary name, and gets its own name after a sync. */
-final class DirectoryUpload implements ObjectStore.Upload {
+final class AtomicFileWrite implements ObjectStore.Upload {
     static final String PREFIX = ".hadron-upload-";
 
     private final Path temporary;
     private final Path target;
     private final FileChannel channel;
 
-    DirectoryUpload(Path root, Path target) throws IOException {
+    AtomicFileWrite(Path root, Path target) throws IOException {
         this.temporary = root.resolve(PREFIX + UUID.randomUUID());
         this.target = target;
         this.channel = DurableFolders.openPrivate(temporary, StandardOpenOption.CREATE_NEW);
