@@ -28,6 +28,11 @@ public enum Compression {
         return id;
     }
 
+    /** Returns true: {@link BatchBuilder} writes every compression. Released programs ask. */
+    public boolean writable() {
+        return true;
+    }
+
     /** Returns the compression with this id, or null if there is none. */
     public static @Nullable Compression byId(int id) {
         return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
