@@ -4,8 +4,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a consumer group that a subscription creates if it does not exist. DDL has more
- * settings and can change existing groups.
+ * Settings of a consumer group that a subscription creates if it does not exist. If the group
+ * exists with other settings, the client logs a warning. DDL has more settings and can change
+ * existing groups.
  *
  * @param ordering whether messages with the same key are processed one after the other
  * @param maxDeliveries attempts before the group gives a message up; 0 = the server's default
