@@ -19,10 +19,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "peek",
         description = {
-            "Show records without consuming them. Ends at the end of the stream.",
+            "Show records without consuming them: ten, or --count, or up to the end of the stream.",
             "hadron peek orders; hadron peek orders --last 5; hadron peek orders --from 15m"
         })
 public final class PeekCommand extends CliCommand {
+    private static final int USUAL_COUNT = 10;
     private static final int MOST_LAST = 10_000;
 
     @Parameters(index = "0", paramLabel = "STREAM", description = "[NAMESPACE/]NAME")
@@ -44,9 +45,8 @@ public final class PeekCommand extends CliCommand {
     @Option(
             names = {"--count", "--limit"},
             paramLabel = "N",
-            defaultValue = "10",
             description = "Number of records to show (default: 10).")
-    private long count = 10;
+    private @Nullable Long count;
 
     @Option(names = "--last", paramLabel = "N", description = "Show the newest N records instead.")
     private @Nullable Integer last;
@@ -75,7 +75,7 @@ public final class PeekCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        if (count < 1 || (last != null && (last < 1 || last > MOST_LAST))) {
+        if ((count != null && count < 1) || (last != null && (last < 1 || last > MOST_LAST))) {
             throw OperationFailure.usage(
                     "--count must be at least 1, --last 1 to " + MOST_LAST, "hadron peek --help");
         }
@@ -93,17 +93,35 @@ public final class PeekCommand extends CliCommand {
         Peek peek = new Peek(session, name, partition, filter.decoding(decoder, false));
         try (RowPrinter<RecordPreview> rows = form.printer(session)) {
             if (last == null) {
-                peek.from(
-                        Starts.parse(session, "--from", from),
-                        message -> {
-                            form.write(rows, message);
-                            return rows.written() < count;
-                        });
+                show(session, peek, rows);
             } else {
                 peek.newest(last).forEach(message -> form.write(rows, message));
             }
         }
         peek.leftOut().forEach(session::say);
         return ExitCode.OK;
+    }
+
+    /**
+     * Without --count it looks for one more record, to say that the output is not the whole stream.
+     */
+    private void show(Session session, Peek peek, RowPrinter<RecordPreview> rows) {
+        Long wanted = count;
+        peek.from(
+                Starts.parse(session, "--from", from),
+                message -> {
+                    if (wanted == null && rows.written() >= USUAL_COUNT) {
+                        rows.flush();
+                        session.say(
+                                "These are the first "
+                                        + USUAL_COUNT
+                                        + " records, and there are more. Raise --count, or get all with: hadron sub "
+                                        + stream
+                                        + " --from first --to-end");
+                        return false;
+                    }
+                    form.write(rows, message);
+                    return wanted == null || rows.written() < wanted;
+                });
     }
 }

@@ -12,6 +12,7 @@ import io.hadron.client.Reader;
 import io.hadron.operations.data.RecordPreview;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Prints records as they arrive. Acks a delivery when its line has left this process, or, if the
@@ -26,6 +27,7 @@ final class Printing {
     private final RecordForm form;
     private final RowPrinter<RecordPreview> rows;
     private final long count;
+    private boolean timedOut;
 
     /**
      * Creates a printer.
@@ -45,6 +47,11 @@ final class Printing {
         this.rows = rows;
     }
 
+    /** Tells whether the printing has ended because no record came for --timeout. */
+    boolean timedOut() {
+        return timedOut;
+    }
+
     long written() {
         return rows.written();
     }
@@ -53,13 +60,16 @@ final class Printing {
      * Prints records without a consumer group. Returns how many records are missing to {@code
      * count}.
      */
-    long read(Reader reader, String greeting) {
+    long read(Reader reader, boolean toEnd, String greeting) {
         try (reader;
                 rows) {
             session.say(greeting);
             Quiet quiet = new Quiet();
             while (rows.written() < count && !stop.stopped() && !quiet.isOver()) {
                 Message message = reader.poll(POLL);
+                if (message == null && toEnd && reader.caughtUp()) {
+                    break;
+                }
                 while (message != null) {
                     quiet.heard();
                     form.write(rows, message);
@@ -75,14 +85,14 @@ final class Printing {
      * Prints records as a member of a consumer group. Returns how many records are missing to
      * {@code count}.
      */
-    long consume(Consumer consumer, int batch, String greeting) {
+    long consume(Consumer consumer, int batch, BooleanSupplier finished, String greeting) {
         CompletableFuture<Void> acks = CompletableFuture.completedFuture(null);
         try (consumer;
                 rows) {
             session.say(greeting);
             Quiet quiet = new Quiet();
             if (session.env().out() instanceof StandardOutput out && out.isWatchedPipe()) {
-                consumeOneByOne(consumer, out, quiet);
+                consumeOneByOne(consumer, out, quiet, finished);
                 // If the reading program has ended, it needs no more records.
                 return out.isAbandoned() ? 0 : count - rows.written();
             }
@@ -96,6 +106,8 @@ final class Printing {
                     }
                     rows.flush();
                     acks = deliveries.ackAllAsync();
+                } else if (finished.getAsBoolean()) {
+                    break;
                 }
             }
             // The acks of a channel are confirmed in order, so waiting for the last one is enough.
@@ -108,7 +120,8 @@ final class Printing {
      * Prints one record at a time, for pipes like {@code | head -n 1}: the other program may end
      * after any line, and the records that it has not read must stay with the group.
      */
-    private void consumeOneByOne(Consumer consumer, StandardOutput out, Quiet quiet) {
+    private void consumeOneByOne(
+            Consumer consumer, StandardOutput out, Quiet quiet, BooleanSupplier finished) {
         CompletableFuture<Void> acks = CompletableFuture.completedFuture(null);
         while (rows.written() < count && !stop.stopped() && !quiet.isOver() && !out.isAbandoned()) {
             Delivery delivery = consumer.poll(POLL);
@@ -126,6 +139,8 @@ final class Printing {
                     break;
                 }
                 acks = delivery.ackAsync();
+            } else if (finished.getAsBoolean()) {
+                break;
             }
         }
         acks.join();
@@ -140,8 +155,10 @@ final class Printing {
         }
 
         boolean isOver() {
-            return session.options().timeout() != null
-                    && System.nanoTime() - heardNanos > session.timeout().toNanos();
+            timedOut =
+                    session.options().timeout() != null
+                            && System.nanoTime() - heardNanos > session.timeout().toNanos();
+            return timedOut;
         }
     }
 }

@@ -7,6 +7,7 @@ import io.hadron.cli.session.HealthFlags;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.StartAt;
+import io.hadron.client.admin.GroupInfo;
 import io.hadron.core.model.Names;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.ObjectNames;
@@ -41,12 +42,17 @@ public final class SubCommand extends CliCommand {
             names = "--from",
             paramLabel = "first|latest|OFFSET|TIME",
             description =
-                    "Where to start. Default: latest without a group, first for a group created by"
+                    "Where to start. Default: latest without a group, first with --to-end or for a group created by"
                             + " --create. Does not move an existing group.")
     private @Nullable String from;
 
     @Option(names = "--count", paramLabel = "N", description = "End after this many records.")
     private long count = Long.MAX_VALUE;
+
+    @Option(
+            names = "--to-end",
+            description = "End when no record is left to read, or, with --group, to process.")
+    private boolean toEnd;
 
     @Option(
             names = "--batch",
@@ -96,17 +102,35 @@ public final class SubCommand extends CliCommand {
         if (decoding.isAsked()) {
             form.decode(session, decoding.decoder(session, name));
         }
-        Follow follow = new Follow(session, name, start, create);
+        Follow follow =
+                new Follow(
+                        session,
+                        name,
+                        start == null && toEnd && group == null ? StartAt.first() : start,
+                        create);
         // Close the signal handler last: the process may end in its close().
         try (StopSignal stop = new StopSignal()) {
             Printing printing = new Printing(session, stop, form, rows, count);
             long missing =
                     group == null
                             ? printing.read(
-                                    follow.reader(), "Listening on " + name + " (Ctrl-C ends) ...")
+                                    follow.reader(),
+                                    toEnd,
+                                    toEnd
+                                            ? "Reading " + name + " ..."
+                                            : "Listening on " + name + " (Ctrl-C ends) ...")
                             : consume(session, printing, name, group, follow);
             session.close();
-            return missing <= 0 || stop.stopped() || count == Long.MAX_VALUE
+            if (toEnd && printing.timedOut()) {
+                throw new OperationFailure(
+                        FailureKind.UNAVAILABLE,
+                        "no record came for "
+                                + session.timeout().toMillis()
+                                + " ms, before the end of "
+                                + name,
+                        "wait longer with --timeout; hadron status shows what holds the stream up");
+            }
+            return missing <= 0 || toEnd || stop.stopped() || count == Long.MAX_VALUE
                     ? ExitCode.OK
                     : tooFew(session, printing.written());
         }
@@ -125,7 +149,12 @@ public final class SubCommand extends CliCommand {
         return printing.consume(
                 follow.consumer(groupName, member, (int) Math.min(batch, count)),
                 batch,
+                () -> toEnd && isFinished(session.admin().group(fullName(session, groupName))),
                 "Consuming " + name + " as " + groupName + " (Ctrl-C ends) ...");
+    }
+
+    private static boolean isFinished(GroupInfo group) {
+        return group.isComplete() && group.lag() == 0;
     }
 
     private int tooFew(Session session, long written) {

@@ -44,6 +44,31 @@ class DailyCommandsTest {
     }
 
     @Test
+    void peekSaysWhenThereIsMore() {
+        pub("x\n".repeat(10).getBytes(UTF_8), "");
+        assertThat(NODE.run("peek", stream).err()).isEmpty();
+        out("pub", stream, "y");
+
+        CliRun cut = NODE.run("peek", stream, "--values");
+
+        assertThat(cut.out().lines()).hasSize(10);
+        assertThat(cut.err()).contains("there are more", "--to-end");
+        assertThat(NODE.run("peek", stream, "--count", "10").err()).isEmpty();
+    }
+
+    @Test
+    void subEndsAtTheEnd() {
+        out("stream", "create", stream, "-p", "3");
+        assertThat(out("sub", stream, "--to-end")).isEmpty();
+        CliRun.at(NODE.url()).input("x\n".repeat(3000).getBytes(UTF_8)).run("pub", stream);
+        String[] asGroup = {"sub", stream, "--group", "export", "--create", "--to-end", "--values"};
+
+        assertThat(out("sub", stream, "--to-end", "--values").lines()).hasSize(3000);
+        assertThat(out(asGroup).lines()).hasSize(3000);
+        assertThat(out(asGroup)).isEmpty();
+    }
+
+    @Test
     void createNeverChangesAStream(@TempDir Path folder) throws IOException {
         String document =
                 CliRun.offline()
