@@ -47,7 +47,9 @@ public record ErrorDetails(
                 failure.kind().name(),
                 failure.text(),
                 failure.advice(),
-                HadronException.Outcome.DEFINITE,
+                failure.hadEffect()
+                        ? HadronException.Outcome.UNKNOWN
+                        : HadronException.Outcome.DEFINITE,
                 List.of());
     }
 

@@ -11,6 +11,7 @@ public final class OperationFailure extends RuntimeException {
     private final String advice;
     private FailureCause why = FailureCause.NONE;
     private String subject = "";
+    private boolean hadEffect;
 
     public OperationFailure(FailureKind kind, String message, String advice) {
         this(kind, message, advice, null);
@@ -42,7 +43,21 @@ public final class OperationFailure extends RuntimeException {
         OperationFailure copy = new OperationFailure(kind, text(), advice, getCause());
         copy.why = cause;
         copy.subject = object;
+        copy.hadEffect = hadEffect;
         return copy;
+    }
+
+    /**
+     * Returns a copy for a request that has changed something, and must not be repeated as it is.
+     */
+    public OperationFailure afterEffect() {
+        OperationFailure copy = because(why, subject);
+        copy.hadEffect = true;
+        return copy;
+    }
+
+    boolean hadEffect() {
+        return hadEffect;
     }
 
     public FailureCause why() {

@@ -181,7 +181,9 @@ public final class PipelineRun {
                 throw e;
             }
             RunResult none = RunResult.withoutInstance(name, id, NONE);
-            return orKnown(none, () -> Report.of(none).withFailure(withoutInstance(id, trigger)));
+            return orKnown(
+                    none,
+                    () -> Report.of(none).withFailure(withoutInstance(id, trigger).afterEffect()));
         }
         if (info == null) {
             return goesOn(
@@ -228,15 +230,16 @@ public final class PipelineRun {
         return Report.of(result)
                 .withFailure(
                         OperationFailure.failed(
-                                name
-                                        + " "
-                                        + id
-                                        + (info.ended() == null
-                                                ? " is parked" + at
-                                                : " has ended as " + info.state())
-                                        + (reason.isEmpty() ? "" : ": " + reason),
-                                "Its stages may have had effects, which a second run would repeat. "
-                                        + show(id)));
+                                        name
+                                                + " "
+                                                + id
+                                                + (info.ended() == null
+                                                        ? " is parked" + at
+                                                        : " has ended as " + info.state())
+                                                + (reason.isEmpty() ? "" : ": " + reason),
+                                        "Its stages may have had effects, which a second run would repeat. "
+                                                + show(id))
+                                .afterEffect());
     }
 
     /** An output reaches its stream a moment after its stage is done, and is read from there. */
@@ -386,9 +389,10 @@ public final class PipelineRun {
         return Report.of(result)
                 .withFailure(
                         new OperationFailure(
-                                FailureKind.UNAVAILABLE,
-                                name + " " + id + " " + state,
-                                "Its event is stored, so do not run it again. " + show(id)));
+                                        FailureKind.UNAVAILABLE,
+                                        name + " " + id + " " + state,
+                                        "Its event is stored, so do not run it again. " + show(id))
+                                .afterEffect());
     }
 
     private String show(String id) {

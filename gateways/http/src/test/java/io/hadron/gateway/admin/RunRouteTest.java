@@ -53,6 +53,7 @@ class RunRouteTest {
             http.post(pipeline + "/run?key=b&id=e1&wait=60s", "1").error(409);
             Reply parked = http.post(pipeline + "/run?key=c&wait=60s", "bad");
             parked.error(409);
+            assertThat(parked.json().at("/error/outcome").asText()).isEqualTo("UNKNOWN");
             String resolve =
                     pipeline
                             + "/resolve?stage=a&instance="
