@@ -2,10 +2,28 @@
 
 import asyncio
 import sys
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from decimal import Decimal
+from uuid import UUID
 
-from hadron import Event, Hadron, HadronError
+from hadron import Event, Hadron, HadronError, Message, Record, Task
 
 app = Hadron(timeout=float(sys.argv[1]))
+
+
+@dataclass
+class Sale:
+    at: datetime
+    total: Decimal
+    id: UUID
+    tags: set[str]
+
+
+def listed(value: object) -> object:
+    if isinstance(value, set):
+        return sorted(value)
+    raise TypeError
 
 
 async def burst(stream: str, count: int) -> int:
@@ -32,6 +50,25 @@ def call(command: str, target: str, text: str) -> object:
             return app.publish(text, next(app.read(target)).json(), type="order.copied").offset
         case "id":
             return int(app.publish(target, "x", id=int(text)).duplicate)
+        case "typed":
+            sale = Sale(datetime(2027, 1, 2, 3, 4, 5, tzinfo=UTC), Decimal("0.10"), UUID(int=1), {"b", "a"})
+            return Hadron(encoder=listed).publish(target, sale).offset
+        case "start":
+            run = app.start(target, {"cents": 5}, key="k", wait=float(text))
+            outputs = (f"{name}={x.text()}" for name, x in run.outputs.items() if isinstance(x, Record))
+            return " ".join([run.id, run.state, *outputs])
+        case "show":
+            return app.show(target, text)["state"]
+        case "cancel":
+            app.cancel(target, text)
+            return "cancelled"
+        case "retry":
+            app.retry(target, text)
+            return "retried"
+        case "unit":
+            task = Task.of(Event({"n": 1}, key=target), inputs={"a.one": text, "a.many": [2, 3]})
+            parts = task.root.key, task.root.json()["n"], task.inputs["a.one"].text(), len(task.input_lists["a.many"])
+            return " ".join(map(str, [*parts, Message.of(text, attempt=4).attempt, task.stopping, app.alive])).lower()
         case "unfit":
             return app.publish(target, {"total": float("nan")} if text == "nan" else OSError(text))
         case "misspell":

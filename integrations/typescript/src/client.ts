@@ -8,13 +8,16 @@ import type {
   BatchOptions,
   ClientOptions,
   ConsumeOptions,
+  Encoder,
   HandlerOptions,
   PublishOptions,
   ReadOptions,
   RunOptions,
   StageOptions,
+  StartOptions,
 } from './options.js';
-import { asEvent, duration, encode, type EventFields, HadronEvent, StoredRecord } from './records.js';
+import { asEvent, duration, encode, HadronEvent, mapValues, StoredRecord, valueBytes } from './records.js';
+import type { EventFields, Run } from './records.js';
 import { serve } from './running.js';
 import { type Request, Transport } from './transport.js';
 import type * as wire from './wire.js';
@@ -24,16 +27,22 @@ import { type Subscription, Worker } from './worker.js';
 /** A node gives no cursor over more partitions, so a wider stream is read one partition at a time. */
 const CURSOR_PARTITIONS = 256;
 
+/** A node serves a request for five minutes, and the usual timeout comes on top. */
+const LONGEST_WAIT_MS = 240_000;
+
 /** A client of one cluster. Names are `NAMESPACE/NAME`. Its idle connections do not keep the process alive. */
 export class Hadron {
   readonly #transport: Transport;
   readonly #subscriptions: Subscription[] = [];
+  readonly #encoder?: Encoder;
+  #workers: Worker[] = [];
   #stop = new AbortController();
   #running?: Promise<void>;
 
   /** @param url The admin ports of some nodes, as an array or with commas. Default: HADRON_HTTP, or the local node. */
   constructor(url?: string | readonly string[], options: ClientOptions = {}) {
-    checkNames(options, 'token', 'tokenFile', 'caFile', 'certFile', 'keyFile', 'timeoutMs', 'logger');
+    checkNames(options, 'token', 'tokenFile', 'caFile', 'certFile', 'keyFile', 'timeoutMs', 'logger', 'encoder');
+    this.#encoder = options.encoder;
     const { timeoutMs = 30_000, logger = console } = options;
     url ??= process.env.HADRON_HTTP || 'http://localhost:7480';
     const nodes = (typeof url === 'string' ? url.split(',') : url).map((each) => new Node(each, () => readTls(options)));
@@ -67,7 +76,7 @@ export class Hadron {
     const request = {
       path: `/streams/${pathOf(stream)}/records`,
       query: { type: events[0]?.fields.type, atomic, acks, after: delayMs === undefined ? delayMs : duration(delayMs) },
-      body: events.map((event) => JSON.stringify(encode(event))).join('\n'),
+      body: events.map((event) => JSON.stringify(encode(event, this.#encoder))).join('\n'),
       contentType: 'application/x-ndjson',
     };
     return (await this.#transport.call<wire.ReceiptRow[]>(request, { repeatable: false })).json;
@@ -114,11 +123,56 @@ export class Hadron {
     return report;
   }
 
+  /**
+   * Publishes an event that starts an instance, and waits up to `waitMs` for its outputs. It fails with a HadronError if
+   * the instance is parked or ends in another way than DONE during the wait.
+   */
+  async start(pipeline: string, value: unknown, options: StartOptions = {}): Promise<Run> {
+    checkNames(options, 'key', 'type', 'id', 'waitMs');
+    const { key, type, id, waitMs = 0 } = options;
+    if (!(waitMs >= 0 && waitMs <= LONGEST_WAIT_MS)) {
+      throw new RangeError(`waitMs is 0 to ${LONGEST_WAIT_MS}; follow a longer instance with show`);
+    }
+    const request = {
+      path: `/pipelines/${pathOf(pipeline)}/run`,
+      query: { key, type, id, wait: waitMs > 0 ? duration(waitMs) : undefined },
+      body: valueBytes(value, this.#encoder),
+      contentType: 'application/octet-stream',
+    };
+    const { json } = await this.#transport.call<wire.RunResult>(request, { repeatable: false, waitsMs: waitMs });
+    const record = (row: wire.RecordPreview | null) => row && new StoredRecord(row);
+    const outputs = mapValues(json.outputs ?? {}, (each) => (Array.isArray(each) ? each.map(record) : record(each)));
+    return { id: json.id, state: json.state, outputs };
+  }
+
+  /** Returns the state, the stages and the timeline of an instance, whose id is `PARTITION/OFFSET`. */
+  async show(pipeline: string, instance: string, options: { values?: boolean } = {}): Promise<wire.InstanceHistory> {
+    checkNames(options, 'values');
+    const request = { path: `/pipelines/${pathOf(pipeline)}/instances/${checkedId(instance)}`, query: options };
+    return (await this.#transport.call<wire.InstanceHistory>(request, { repeatable: true })).json;
+  }
+
+  /** Ends an open instance. With `compensate`, its running attempts end first, and its `onFailure` stages run. */
+  async cancel(pipeline: string, instance: string, options: { compensate?: boolean } = {}): Promise<void> {
+    checkNames(options, 'compensate');
+    await this.#order(pipeline, 'cancel', { instance: checkedId(instance), ...options });
+  }
+
+  /** Gives the parked stages of an instance their attempts again; with `latest`, in the newest revision. */
+  async retry(pipeline: string, instance: string, options: { latest?: boolean } = {}): Promise<void> {
+    checkNames(options, 'latest');
+    await this.#order(pipeline, 'retry', { instance: checkedId(instance), ...options });
+  }
+
+  #order(pipeline: string, verb: string, query: Request['query']) {
+    return this.#transport.call({ path: `/pipelines/${pathOf(pipeline)}/${verb}`, query, body: '' }, { repeatable: false });
+  }
+
   /** Registers a handler for a group. A return acks the message, and an exception fails the attempt. */
   consume(group: string, handler: (message: Message) => unknown, options: ConsumeOptions = {}): this {
     checkNames(options, 'concurrency', 'renewForMs', 'leaseMs');
     const { leaseMs = 30_000 } = options;
-    const parse = (data: wire.ReceivedMessage) => new Message(data, leaseMs);
+    const parse = (data: wire.ReceivedMessage) => new Message(data, leaseMs, this.#stop.signal);
     return this.#add({ path: `/groups/${pathOf(group)}`, query: { lease: duration(leaseMs) }, parse, handler }, options);
   }
 
@@ -132,7 +186,8 @@ export class Hadron {
     checkNames(options, 'concurrency', 'renewForMs', 'name');
     const { name = `${hostname().slice(0, 80)}-${process.pid}` } = options;
     const path = `/pipelines/${pathOf(pipeline)}/stages/${encodeURIComponent(stage)}`;
-    return this.#add({ path, query: { name }, parse: (data: wire.ReceivedTask) => new Task(data), handler }, options);
+    const parse = (data: wire.ReceivedTask) => new Task(data, this.#stop.signal, this.#encoder);
+    return this.#add({ path, query: { name }, parse, handler }, options);
   }
 
   #add(source: Omit<Subscription, keyof HandlerOptions>, { concurrency = 1, renewForMs = 3_600_000 }: HandlerOptions) {
@@ -153,12 +208,19 @@ export class Hadron {
     checkNames(options, 'graceMs', 'signal');
     if (this.#running || this.#subscriptions.length === 0) throw new Error('the client runs already, or has no handler');
     const workers = this.#subscriptions.map((each) => new Worker(this.#transport, each));
+    this.#workers = workers;
     try {
       await (this.#running = serve(workers, this.#transport, this.#stop, options));
     } finally {
       this.#running = undefined;
+      this.#workers = [];
       this.#stop = new AbortController();
     }
+  }
+
+  /** For a liveness probe: {@link run} is under way, and each handler can take work. An outage changes nothing. */
+  get alive(): boolean {
+    return this.#workers.length > 0 && this.#workers.every((worker) => worker.canWork());
   }
 
   /** Makes {@link run} finish its work and return. A handler may call it. */
@@ -174,6 +236,11 @@ export class Hadron {
     }
     for (const node of this.#transport.nodes) node.close();
   }
+}
+
+function checkedId(instance: string): string {
+  if (!/^\d+\/\d+$/.test(instance)) throw new TypeError(`the id of an instance is PARTITION/OFFSET, not ${instance}`);
+  return instance;
 }
 
 function pathOf(name: string): string {

@@ -1,3 +1,4 @@
+import { brand } from './brand.js';
 import { checkNames } from './options.js';
 import { duration } from './records.js';
 import type * as wire from './wire.js';
@@ -96,3 +97,6 @@ export function refusal(url: string, status: number, json: unknown, retryAfter?:
   const outcome = status >= 300 && status < 500 ? 'DEFINITE' : 'UNKNOWN';
   return Object.assign(new Type('FOREIGN_ANSWER', `${url} answered ${status}, but not as Hadron's API`, outcome), http);
 }
+
+const BRANDED = { HadronError, InvalidError, AuthError, NotFoundError, ConflictError, UnavailableError, Reject, Retry };
+for (const [name, type] of Object.entries(BRANDED)) brand(type, name);

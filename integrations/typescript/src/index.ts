@@ -11,7 +11,7 @@ export {
   type Outcome,
 } from './errors.js';
 export type * from './options.js';
-export { HadronEvent, type EventFields, type Header, type StoredRecord } from './records.js';
+export { HadronEvent, type EventFields, type Header, type Run, type StoredRecord } from './records.js';
 export type * as wire from './wire.js';
 export type { ReceiptRow as Receipt } from './wire.js';
-export type { Message, Outputs, Task } from './work.js';
+export { Message, type Outputs, Task, type TaskParts } from './work.js';

@@ -1,5 +1,6 @@
 // JSON that keeps the digits of 64-bit numbers. Node.js 20 has no JSON.rawJSON, so they pass as marked strings.
 import { randomUUID } from 'node:crypto';
+import type { Encoder } from './options.js';
 
 const MARK = randomUUID();
 const MARKED = new RegExp(`"${MARK}(-?\\d+)"`, 'g');
@@ -19,10 +20,13 @@ export function parse(text: string): unknown {
 }
 
 /** Writes a bigint as a number, and refuses what JSON.stringify would turn into `null` or `{}`. */
-export function stringify(root: unknown): string {
+export function stringify(root: unknown, encoder?: Encoder): string {
   const text = JSON.stringify(root, function (this: Record<string, unknown>, name, value: unknown) {
+    const given = this[name];
+    const own = given !== null && typeof given === 'object' ? encoder?.(given) : undefined;
+    if (own !== undefined) value = own;
     // The date's toJSON has already made it null.
-    if (value === null && this[name] instanceof Date) throw new TypeError('JSON cannot hold an invalid date');
+    if (value === null && own === undefined && given instanceof Date) throw new TypeError('JSON cannot hold an invalid date');
     if (typeof value === 'number' && !Number.isFinite(value)) throw new TypeError(`JSON cannot hold ${value}`);
     if (value !== null && typeof value === 'object' && !Array.isArray(value) && !isPlain(value)) {
       throw new TypeError(`JSON cannot hold ${Object.prototype.toString.call(value)}`);

@@ -13,7 +13,7 @@ export interface Exchange {
   target: string;
   headers?: http.OutgoingHttpHeaders;
   /** Without one, the request is a GET. */
-  body?: string;
+  body?: string | Uint8Array;
   /** The time that a healthy node may take. */
   waitMs: number;
   onSilence?: () => void;

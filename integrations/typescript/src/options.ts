@@ -4,6 +4,9 @@ export interface Logger {
   error(message: string): void;
 }
 
+/** Gets each object within a value. Returns its substitute in the JSON, or undefined to leave it as it is. */
+export type Encoder = (value: object) => unknown;
+
 export interface ClientOptions {
   /** A token, or a function that is asked before each request. Default: HADRON_TOKEN. */
   token?: string | (() => string | Promise<string>);
@@ -19,6 +22,8 @@ export interface ClientOptions {
   timeoutMs?: number;
   /** Default: `console`. */
   logger?: Logger;
+  /** Converts the objects that JSON lacks, such as a Map. */
+  encoder?: Encoder;
 }
 
 export interface PublishOptions {
@@ -46,6 +51,16 @@ export interface ApplyOptions {
   namespace?: string;
   /** The objects that may lose data, such as `Stream/shop/orders`. */
   allowDataLoss?: string[];
+}
+
+export interface StartOptions {
+  key?: string;
+  /** Default: the pipeline's only trigger. */
+  type?: string;
+  /** With `unique: key`, a repeated id starts nothing. */
+  id?: string;
+  /** How long to wait for the end and the outputs, at most four minutes. Default: not at all. */
+  waitMs?: number;
 }
 
 export interface HandlerOptions {

@@ -1,6 +1,8 @@
+import { randomUUID } from 'node:crypto';
 import { isAnyArrayBuffer } from 'node:util/types';
+import { brand } from './brand.js';
 import { parse, stringify } from './json.js';
-import { checkNames } from './options.js';
+import { checkNames, type Encoder } from './options.js';
 import type * as wire from './wire.js';
 
 type Content = string | Uint8Array | null;
@@ -44,7 +46,7 @@ export class StoredRecord {
   readonly headers: Record<string, Header>;
 
   /** @internal */
-  constructor(data: wire.RecordRow) {
+  constructor(data: wire.RecordRow | wire.RecordPreview) {
     this.stream = data.stream;
     this.partition = data.partition;
     this.offset = data.offset;
@@ -72,6 +74,15 @@ export class StoredRecord {
   }
 }
 
+/** An instance that `start` has begun. */
+export interface Run {
+  id: string;
+  /** DONE, or the state in which it still is. PUBLISHED if no instance was seen yet. */
+  state: wire.RunResult['state'];
+  /** By names such as `charge.paid`. Null stands for a record that could not be read. */
+  outputs: Record<string, StoredRecord | (StoredRecord | null)[] | null>;
+}
+
 export function duration(ms: number): string {
   if (!Number.isFinite(ms) || ms < 0) throw new RangeError(`${ms} is no number of milliseconds`);
   return `${Math.round(ms)}ms`;
@@ -85,20 +96,36 @@ export function asEvent(value: unknown): HadronEvent {
   return value instanceof HadronEvent ? value : new HadronEvent(value);
 }
 
-export function encode({ value, fields: { key = null, headers = {}, type, id, timestamp } }: HadronEvent): object {
+export function encode({ value, fields }: HadronEvent, encoder?: Encoder): object {
+  const { key = null, headers = {}, type, id, timestamp } = fields;
   return {
     ...encodeContent('key', key),
-    ...encodeContent('value', value instanceof StoredRecord ? value.value : value),
+    ...encodeContent('value', value instanceof StoredRecord ? value.value : value, encoder),
     headers: mapValues(type === undefined ? headers : { ...headers, ce_type: type }, encodeHeader),
     id: id?.toString(),
     timestamp: timestamp?.toISOString(),
   };
 }
 
-function encodeContent(field: string, content: unknown): object {
+function encodeContent(field: string, content: unknown, encoder?: Encoder): object {
   if (isAnyArrayBuffer(content)) content = new Uint8Array(content);
   if (ArrayBuffer.isView(content)) return { [field]: base64(content), [`${field}Encoding`]: 'base64' };
-  return { [field]: content === null || typeof content === 'string' ? content : stringify(content) };
+  return { [field]: content === null || typeof content === 'string' ? content : stringify(content, encoder) };
+}
+
+/** @internal */
+export function valueBytes(value: unknown, encoder?: Encoder): string | Uint8Array {
+  if (isAnyArrayBuffer(value)) return new Uint8Array(value);
+  if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
+  return typeof value === 'string' ? value : stringify(value, encoder);
+}
+
+/** @internal Returns a value or an event as a node would deliver it, for unit tests. */
+export function madeUp(value: unknown): wire.RecordRow {
+  const event = asEvent(value);
+  const place = { stream: 'default/test', partition: 0, offset: 0, term: 1, attempt: 0, recordId: randomUUID() };
+  const timestamp = event.fields.timestamp?.getTime() ?? Date.now();
+  return { ...place, key: null, value: null, headers: {}, ...encode(event), timestamp };
 }
 
 function encodeHeader(value: Header): unknown {
@@ -114,3 +141,6 @@ function decodeHeader(value: wire.HeaderValue): Content {
 function base64(bytes: ArrayBufferView): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64');
 }
+
+brand(HadronEvent, 'HadronEvent');
+brand(StoredRecord, 'StoredRecord');

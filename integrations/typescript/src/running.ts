@@ -1,4 +1,4 @@
-import { once } from 'node:events';
+import { once, setMaxListeners } from 'node:events';
 import { HadronError } from './errors.js';
 import { SILENCE_MS } from './node.js';
 import type { RunOptions } from './options.js';
@@ -12,6 +12,7 @@ const LAST_VERDICTS_MS = 5000;
 export async function serve(workers: Worker[], transport: Transport, stop: AbortController, options: RunOptions) {
   const { graceMs = 20_000, signal } = options;
   if (stop.signal.aborted || signal?.aborted) return;
+  setMaxListeners(0, stop.signal); // each running handler may listen
   const failures: unknown[] = [];
   const fail = (error: unknown) => {
     failures.push(error);

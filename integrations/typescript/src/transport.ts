@@ -13,7 +13,7 @@ export interface Request {
   path: string;
   query?: Record<string, string | number | boolean | string[] | undefined>;
   /** Without one, the request is a GET. */
-  body?: string;
+  body?: string | Uint8Array;
   contentType?: string;
 }
 
@@ -40,8 +40,9 @@ export class Transport {
   }
 
   /** Tries until the timeout. After an unknown outcome, only a repeatable request is sent again. */
-  async call<T>(request: Request, { repeatable }: { repeatable: boolean }): Promise<Answer<T>> {
-    const deadline = performance.now() + this.timeoutMs;
+  async call<T>(request: Request, options: { repeatable: boolean; waitsMs?: number }): Promise<Answer<T>> {
+    const { repeatable, waitsMs = 0 } = options;
+    const deadline = performance.now() + this.timeoutMs + waitsMs;
     let inDoubt = false;
     for (let failures = 1; ; failures++) {
       let token = '';
@@ -107,7 +108,7 @@ export class Transport {
       onSilence: () => this.warn(node.url, `${path}: waiting for ${node.url}`),
     });
     const json = tryParse<T>(text);
-    if (status === 200 && json) {
+    if ((status === 200 || status === 202) && json) {
       const notes = tryParse<string[]>(String(headers['hadron-notes'] ?? '[]'));
       notes?.forEach((note) => this.warn(note, `${path}: ${note}`));
       return { json, headers, node };

@@ -5,6 +5,16 @@ export interface BinaryHeader {
   base64: string;
 }
 
+/** The result of cancelling instances. */
+export interface CancelResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** the number of instances that have ended, or begun to compensate */
+  cancelled: number;
+  /** the ids of up to 1,000 of them; only if a key chose them */
+  instances?: string[];
+}
+
 /** Planned or applied changes of objects. */
 export interface ChangeReport {
   /** whether the changes were made; false for a plan */
@@ -90,6 +100,138 @@ export interface FailureBody {
 
 /** The value of one header. */
 export type HeaderValue = string | null | BinaryHeader;
+
+/** An instance with its stages and its timeline. */
+export interface InstanceHistory {
+  /** as namespace/name */
+  pipeline: string;
+  /** partition/offset of its event */
+  id: string;
+  /** 1, or more after reruns */
+  run: number;
+  /** it has ended if it is DONE, COMPENSATED, CANCELLED or DEAD_LETTERED */
+  state: 'BEHIND_KEY' | 'DELAYED' | 'QUEUED' | 'RUNNING' | 'WAITING' | 'PARKED' | 'DONE' | 'COMPENSATED' | 'CANCELLED' | 'DEAD_LETTERED';
+  /** the parked stages, or else those that are ready, running or waiting; joined by commas */
+  at: string;
+  /** the revision of the pipeline that it follows */
+  revision: number;
+  /** of its event, cut after 256 bytes; null = none, or hidden from the caller */
+  key: string | null;
+  /** the CloudEvents type of its event, like key */
+  type: string | null;
+  /** the CloudEvents id of its event, like key */
+  eventId: string | null;
+  /** when it began */
+  started: string;
+  /** null while it is open */
+  ended: string | null;
+  /** the time since its start, by the node's clock */
+  ageMs: number;
+  /** of its last failure; empty = none, or hidden from the caller */
+  reason: string;
+  /** the open instance of the same key just before it */
+  behind: string | null;
+  /** null unless its event has a delay that is not over */
+  delayedUntil: string | null;
+  /** whether it was cancelled with compensation */
+  cancelling: boolean;
+  /** the state of each stage */
+  stages: InstanceStage[];
+  /** oldest first. Of many failures in a row, the first and the last two are kept */
+  timeline: InstanceStep[];
+  /** the event and the outputs; only on request */
+  values?: InstanceValue[];
+}
+
+/** One stage of an instance. */
+export interface InstanceStage {
+  /** the name of the stage */
+  name: string;
+  /** PENDING waits for other stages, READY for a worker, WAITING for an event or a time, and PARKED for an operator */
+  state: 'PENDING' | 'READY' | 'RUNNING' | 'WAITING' | 'PARKED' | 'DONE' | 'SKIPPED' | 'FAILED' | 'STOPPED';
+  /** the number of its attempts */
+  attempts: number;
+  /** the start of the running attempt, the end of the back-off, or the time limit of a wait */
+  at: string | null;
+  /** of the last attempt; empty = none */
+  worker: string;
+  /** why the stage is SKIPPED or STOPPED; otherwise empty */
+  detail: string;
+  /** the number of items; null unless the stage has each, and has begun */
+  items: number | null;
+  /** items that have succeeded */
+  itemsDone: number;
+  /** items that are parked, or left to an onFailure stage */
+  itemsGivenUp: number;
+  /** whether an attempt may have had its effect, although it gave no result */
+  uncertain: boolean;
+  /** empty for a wait, and for a stage with each but without items */
+  idempotencyKey: string;
+  /** the item that has this key, a parked one if there is any */
+  index: number | null;
+  /** root for the event, and stage.output for the others */
+  inputs: string[];
+  /** the event types of a WAITING stage; empty if it only sleeps */
+  awaits: string[];
+  /** stages and outputs that are not done */
+  waitsFor: string[];
+  /** of a stage that is done */
+  outputs: InstanceStageOutput[];
+}
+
+/** The place of an output. */
+export interface InstanceStageOutput {
+  /** the name of the output */
+  name: string;
+  /** empty = only later stages get the output */
+  stream: string;
+  /** of that stream */
+  partition: number;
+  /** -1 while it is on its way, or if a leader change has lost the offset */
+  offset: number;
+  /** whether it is in its stream */
+  placed: boolean;
+  /** the records of a list, whose place is that of its first record; null = no list */
+  count: number | null;
+}
+
+/** One line of the timeline of an instance. */
+export interface InstanceStep {
+  /** when it happened */
+  at: string;
+  /** what happened. INTERRUPTED is an attempt that the broker has ended, and does not count */
+  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN';
+  /** empty = the whole instance */
+  stage: string;
+  /** from 1; 0 for a wait; for RERUN, the number of the new run */
+  attempt: number;
+  /** the duration of the attempt */
+  tookMs: number;
+  /** the worker, or the operator's client */
+  who: string;
+  /** details, such as the reason of a failure */
+  text: string;
+  /** of the item, from 0; null = the line is not about an item */
+  index: number | null;
+  /** only for a failure that a retry alone cannot mend */
+  cause?: 'EVENT_NOT_KEPT' | 'AWAITED_EVENT_NOT_KEPT' | 'WAIT_WITHOUT_KEY';
+}
+
+/** The event of an instance, or one record of an output. */
+export interface InstanceValue {
+  /** root for the event, or stage.output */
+  name: string;
+  /** the position in a list, from 0, which need not be the index of an item */
+  index?: number;
+  /** the size of the whole value; 0 if it is unknown */
+  bytes: number;
+  /** why there is no record */
+  missing?: string;
+  /** absent if it cannot be shown */
+  record?: RecordRow;
+  /** the record has only the beginning of its value */
+  cut?: boolean;
+}
 
 /** A record that a worker sends. */
 export interface NewRecord {
@@ -276,6 +418,59 @@ export interface RecordRow {
 
 /** A text, or Base64 if valueEncoding says so; null = none. Only jsonValues=true brings other JSON. */
 export type RecordValue = string | null | number | boolean | unknown[] | Record<string, unknown>;
+
+/** The result of retrying parked instances. */
+export interface RetryResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** the number of instances that run again */
+  retried: number;
+  /** instances that stay parked, because the newest revision does not fit them; only with parked and latest */
+  unfit?: number;
+  /** why the revision does not fit one of them; empty if it fits all */
+  unfitReason?: string;
+}
+
+/** One record, or a list of them; null = it could not be read. */
+export type RunOutput = RecordPreview | null | (RecordPreview | null)[];
+
+/** A published event, and its instance if the caller has waited for it. */
+export interface RunResult {
+  /** as namespace/name */
+  pipeline: string;
+  /** partition/offset of the event */
+  id: string;
+  /** that of the instance; PUBLISHED = none was seen yet; NONE = the event has none */
+  state: 'PUBLISHED' | 'NONE' | 'BEHIND_KEY' | 'DELAYED' | 'QUEUED' | 'RUNNING' | 'WAITING' | 'PARKED' | 'DONE' | 'COMPENSATED' | 'CANCELLED' | 'DEAD_LETTERED';
+  /** 1, or more after reruns */
+  run?: number;
+  /** the parked stages, or else those that are ready, running or waiting; joined by commas */
+  at?: string;
+  /** the revision of the pipeline that it follows */
+  revision?: number;
+  /** of its event, cut after 256 bytes; null = none, or hidden from the caller */
+  key?: string | null;
+  /** the CloudEvents type of its event, like key */
+  type?: string | null;
+  /** the CloudEvents id of its event, like key */
+  eventId?: string | null;
+  /** when it began */
+  started?: string;
+  /** null while it is open */
+  ended?: string | null;
+  /** the time since its start, by the node's clock */
+  ageMs?: number;
+  /** of its last failure; empty = none, or hidden from the caller */
+  reason?: string;
+  /** the open instance of the same key just before it */
+  behind?: string | null;
+  /** null unless its event has a delay that is not over */
+  delayedUntil?: string | null;
+  /** whether it was cancelled with compensation */
+  cancelling?: boolean;
+  /** by stage.output: a record, or a list of records. A record that cannot be shown is null */
+  outputs?: Record<string, RunOutput | null>;
+}
 
 /** The schema that a key or value names. */
 export interface SchemaNote {

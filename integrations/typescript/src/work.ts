@@ -1,20 +1,39 @@
+import { randomUUID } from 'node:crypto';
 import { isPlain } from './json.js';
 import { Lease } from './leases.js';
-import { asEvent, encode, mapValues, StoredRecord } from './records.js';
+import { checkNames, type Encoder } from './options.js';
+import { asEvent, encode, madeUp, mapValues, StoredRecord } from './records.js';
 import type * as wire from './wire.js';
 
 /** Values or events by the names of the outputs. An array is a `many` output. */
 export type Outputs = Record<string, unknown>;
 
+/** The parts of a task in a unit test, as values or events. An array among the inputs is a `many`. */
+export interface TaskParts {
+  inputs?: Record<string, unknown>;
+  item?: unknown;
+  index?: number;
+  cause?: wire.TaskLineCause;
+  attempt?: number;
+}
+
 /** A record that a group has delivered. */
 export class Message extends StoredRecord {
   /** Counts from 1. */
   readonly attempt: number;
+  /** Aborts when the worker shuts down. A long handler should then end soon. */
+  readonly stopping: AbortSignal;
   readonly #lease: Lease;
 
+  /** Makes a message from a value or an event, for a unit test of a handler. */
+  static of(value: unknown, attempt = 1): Message {
+    return new Message({ ...madeUp(value), attempt, ticket: '' }, 30_000, new AbortController().signal);
+  }
+
   /** @internal */
-  constructor(data: wire.ReceivedMessage, leaseMs: number) {
+  constructor(data: wire.ReceivedMessage, leaseMs: number, stopping: AbortSignal) {
     super(data);
+    this.stopping = stopping;
     this.attempt = data.attempt;
     this.#lease = new Lease(`message ${this.stream}/${this.partition}/${this.offset}`, data.ticket, leaseMs, leaseMs);
   }
@@ -56,10 +75,30 @@ export class Task {
   /** Why an `onFailure` stage runs. */
   readonly cause?: wire.TaskLineCause;
   readonly #lease: Lease;
+  /** Aborts when the worker shuts down. A long handler should then end soon. */
+  readonly stopping: AbortSignal;
   readonly #notices: object[] = [];
+  readonly #encoder?: Encoder;
+
+  /** Makes a task from a value or an event, for a unit test of a handler. */
+  static of(root: unknown, parts: TaskParts = {}): Task {
+    checkNames(parts, 'inputs', 'item', 'index', 'cause', 'attempt');
+    const { inputs = {}, item, index = 0, cause, attempt = 1 } = parts;
+    const data = {
+      ...{ pipeline: 'default/test', stage: 'test', instance: '0/0', ticket: '', cancelling: false, attempt, cause },
+      ...(item === undefined ? {} : { item: madeUp(item), index }),
+      idempotencyKey: randomUUID(),
+      deadline: new Date().toISOString(),
+      root: madeUp(root),
+      inputs: mapValues(inputs, (input) => (Array.isArray(input) ? input.map(madeUp) : madeUp(input))),
+    };
+    return new Task(data, new AbortController().signal);
+  }
 
   /** @internal */
-  constructor(data: wire.ReceivedTask) {
+  constructor(data: wire.ReceivedTask, stopping: AbortSignal, encoder?: Encoder) {
+    this.stopping = stopping;
+    this.#encoder = encoder;
     this.pipeline = data.pipeline;
     this.stage = data.stage;
     this.instance = data.instance;
@@ -92,7 +131,7 @@ export class Task {
 
   /** Adds a topic message, which is sent if the attempt succeeds. */
   notice(topic: string, value: unknown): void {
-    this.#notices.push({ topic, ...output(value, topic) });
+    this.#notices.push({ topic, ...output(value, topic, this.#encoder) });
   }
 
   /** @internal */
@@ -104,17 +143,17 @@ export class Task {
   verdict(result: unknown = {}): object {
     if (!isPlain(result)) throw new TypeError('a stage returns an object with its outputs, or nothing');
     const outputs = mapValues(result, (value, name) =>
-      Array.isArray(value) ? value.map((each) => output(each, name)) : output(value, name),
+      Array.isArray(value) ? value.map((each) => output(each, name, this.#encoder)) : output(value, name, this.#encoder),
     );
     return { outputs, notices: this.#notices };
   }
 }
 
-function output(value: unknown, name: string): object {
+function output(value: unknown, name: string, encoder?: Encoder): object {
   if (value == null) {
     // A failed lookup must not choose a branch, or delete a key.
     throw new TypeError(`the output ${name} is ${value}: leave it out, or use new HadronEvent(null) for no value`);
   }
   const event = asEvent(value);
-  return { ...encode(event), type: event.fields.type };
+  return { ...encode(event, encoder), type: event.fields.type };
 }

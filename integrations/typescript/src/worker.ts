@@ -38,6 +38,11 @@ export class Worker {
     while (this.leases.open.size > 0 && !this.#closed) await this.#freed.wait();
   }
 
+  /** False if all handlers still run after the loss of their leases. */
+  canWork(): boolean {
+    return [...this.leases.open].filter((lease) => lease.lost && !lease.verdict).length < this.#subscription.concurrency;
+  }
+
   watch(): void {
     const now = performance.now();
     for (const lease of this.leases.open) {
@@ -142,11 +147,19 @@ export class Worker {
       return error.delay ? { retryAfter: error.delay, reason: reason(error.message) } : { fail: reason(error.message) };
     }
     // Only the stack: the fields of an HTTP library's error often hold credentials.
-    const [why, stack] = error instanceof Error ? [String(error), error.stack] : [inspect(error)];
+    const [why, stack] = error instanceof Error ? [String(error), stacks(error)] : [inspect(error)];
     const interrupted = lease.lost && [error, (error as Error | null)?.cause].includes(lease.interrupt.signal.reason);
     if (!interrupted) this.#transport.log.error(`${lease.name} has failed in attempt ${attempt}: ${stack ?? why}`);
     return { fail: reason(why) };
   }
+}
+
+/** `fetch` and most drivers keep the real error in `cause`. The depth is bounded, since causes may form a ring. */
+function stacks(error: Error, depth = 8): string {
+  const { cause } = error;
+  const own = error.stack ?? String(error);
+  if (cause instanceof Error && depth > 0) return `${own}\nCaused by: ${stacks(cause, depth - 1)}`;
+  return typeof cause === 'string' ? `${own}\nCaused by: ${cause}` : own;
 }
 
 /** With 413, the node has failed the attempt of one large item. A mirror waits for its promotion or restore. */

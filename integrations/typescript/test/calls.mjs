@@ -1,6 +1,6 @@
 // Plays the calls of ClientCallsTest: a command on each line in, its result on a line out.
 import { createInterface } from 'node:readline';
-import { Hadron, HadronError, HadronEvent } from 'hadron-client';
+import { Hadron, HadronError, HadronEvent, Message, Task } from 'hadron-client';
 
 const app = new Hadron(undefined, { timeoutMs: 1000 * Number(process.argv[2]) });
 const range = (count = '') => [...Array(Number(count)).keys()];
@@ -33,6 +33,29 @@ async function call(command = '', target = '', text = '') {
       return (await app.publish(text, (await read(target))[0]?.json(), { type: 'order.copied' })).offset;
     case 'id':
       return Number((await app.publish(target, 'x', { id: BigInt(text) })).duplicate);
+    case 'typed': {
+      const own = new Hadron(undefined, { encoder: (value) => (value instanceof Set ? [...value].sort() : undefined) });
+      return (await own.publish(target, { at: new Date('2027-01-02T03:04:05Z'), tags: new Set(['b', 'a']) })).offset;
+    }
+    case 'start': {
+      const { id, state, outputs } = await app.start(target, { cents: 5 }, { key: 'k', waitMs: 1000 * Number(text) });
+      const texts = Object.entries(outputs).map(([name, x]) => `${name}=${Array.isArray(x) ? '' : x?.text()}`);
+      return [id, state, ...texts].join(' ');
+    }
+    case 'show':
+      return (await app.show(target, text)).state;
+    case 'cancel':
+      await app.cancel(target, text);
+      return 'cancelled';
+    case 'retry':
+      await app.retry(target, text);
+      return 'retried';
+    case 'unit': {
+      const task = Task.of(new HadronEvent({ n: 1 }, { key: target }), { inputs: { 'a.one': text, 'a.many': [2, 3] } });
+      const { n } = /** @type {{ n: number }} */ (task.root.json());
+      const parts = [task.root.key, n, task.inputs['a.one']?.text(), task.inputLists['a.many']?.length];
+      return [...parts, Message.of(text, 4).attempt, task.stopping.aborted, app.alive].join(' ');
+    }
     case 'unfit':
       if (text === 'date') return app.publish(target, { at: new Date('tomorrow') });
       return app.publish(target, text === 'nan' ? { total: NaN } : new Error(text));
@@ -51,7 +74,7 @@ for await (const line of createInterface({ input: process.stdin })) {
     if (error instanceof HadronError) {
       const details = [...error.problems.map((problem) => problem.line), ...error.receipts.map((x) => (x ? 1 : 0))];
       console.log(['=', error.name, error.code, error.outcome, ...details].join(' '));
-    } else if (error instanceof TypeError) console.log('= refused');
+    } else if (error instanceof TypeError || error instanceof RangeError) console.log('= refused');
     else throw error;
   }
 }

@@ -12,7 +12,7 @@ from ._errors import (
     Retry,
     UnavailableError,
 )
-from ._records import Event, Receipt, Record
+from ._records import Event, Receipt, Record, Run
 from ._work import Cause, Message, Task
 
 __all__ = [
@@ -30,6 +30,7 @@ __all__ = [
     "Record",
     "Reject",
     "Retry",
+    "Run",
     "Task",
     "UnavailableError",
 ]

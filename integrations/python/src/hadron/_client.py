@@ -3,6 +3,7 @@
 import asyncio
 import functools
 import os
+import re
 import socket
 import ssl
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
@@ -14,8 +15,9 @@ from urllib.parse import quote
 
 from . import wire
 from ._errors import InvalidError
+from ._json import Encoder, to_json, value_to_json
 from ._node import Node
-from ._records import Header, Receipt, Record, as_event, duration, encode, instant, receipt, to_json
+from ._records import Header, Receipt, Record, Run, as_event, duration, encode, instant, receipt, run, value_bytes
 from ._running import serve, stop_on_signals
 from ._transport import Request, Transport, checked_token, log
 from ._work import Message, Task
@@ -27,6 +29,9 @@ P = ParamSpec("P")
 T = TypeVar("T")
 MessageHandler = TypeVar("MessageHandler", bound=Callable[[Message], object])
 TaskHandler = TypeVar("TaskHandler", bound=Callable[[Task], Outputs | Awaitable[Outputs]])
+
+_LONGEST_WAIT = 240
+"""A node serves a request for five minutes, and the usual timeout comes on top."""
 
 _CURSOR_PARTITIONS = 256
 """A node gives no cursor over more partitions, so a wider stream is read one partition at a time."""
@@ -50,6 +55,7 @@ class Hadron:
         ca: A PEM file with the trusted authorities. Default: HADRON_CA, or those of the system.
         cert: The client's certificate and key. Default: HADRON_CLIENT_CERT and HADRON_CLIENT_KEY.
         timeout: How long a call tries.
+        encoder: Returns a substitute for a value that JSON lacks, as `default` of `json.dumps` does.
     """
 
     def __init__(
@@ -61,6 +67,7 @@ class Hadron:
         ca: File | None = None,
         cert: tuple[File, File] | None = None,
         timeout: float = 30,
+        encoder: Encoder | None = None,
     ) -> None:
         url = (os.getenv("HADRON_HTTP") or "http://localhost:7480") if url is None else url
         tls = functools.partial(_tls, ca, cert)
@@ -72,7 +79,9 @@ class Hadron:
         if any(node.secure for node in nodes):
             tls()  # reports a wrong file now
         self._transport = Transport(nodes, _token_source(token, token_file), timeout)
+        self._dump = value_to_json(encoder)
         self._subscriptions: list[Subscription] = []
+        self._workers: list[Worker] = []
         self._running = self._stopping = False
 
     def publish(
@@ -110,7 +119,7 @@ class Hadron:
         if len({event.type is None for event in events}) > 1:
             raise ValueError("either all events of a batch have a type, or none")
         query = {"type": events[0].type, "atomic": atomic, "acks": acks, "after": duration(delay) if delay else None}
-        body = "\n".join(to_json(encode(event)) for event in events).encode()
+        body = "\n".join(to_json(encode(event, self._dump)) for event in events).encode()
         request = Request(f"/streams/{_path(stream)}/records", query, body, "application/x-ndjson")
         return [receipt(each) for each in self._transport.call(request, repeatable=False).json]
 
@@ -162,9 +171,50 @@ class Hadron:
                 log.warning("%s: %s", name, warning)
         return report
 
+    def start(
+        self,
+        pipeline: str,
+        value: object,
+        *,
+        key: str | None = None,
+        type: str | None = None,
+        id: str | None = None,
+        wait: float = 0,
+    ) -> Run:
+        """Publishes an event that starts an instance, and waits up to `wait`, at most 240, for its outputs.
+
+        It raises HadronError if the instance is parked or ends in another way than DONE during the wait.
+        """
+        if not 0 <= wait <= _LONGEST_WAIT:
+            raise ValueError(f"wait is 0 to {_LONGEST_WAIT} seconds; follow a longer instance with show")
+        query = {"key": key, "type": type, "id": id, "wait": duration(wait) if wait else None}
+        body = value_bytes(value, self._dump)
+        request = Request(f"/pipelines/{_path(pipeline)}/run", query, body, "application/octet-stream")
+        return run(self._transport.call(request, repeatable=False, waits=wait).json)
+
+    def show(self, pipeline: str, instance: str, *, values: bool = False) -> wire.InstanceHistory:
+        """Returns the state, the stages and the timeline of an instance, whose id is `PARTITION/OFFSET`."""
+        request = Request(f"/pipelines/{_path(pipeline)}/instances/{_instance(instance)}", {"values": values}, None)
+        history: wire.InstanceHistory = self._transport.call(request, repeatable=True).json
+        return history
+
+    def cancel(self, pipeline: str, instance: str, *, compensate: bool = False) -> None:
+        """Ends an open instance. With `compensate`, its running attempts end first, and its `onFailure` stages run."""
+        query = {"instance": _instance(instance), "compensate": compensate}
+        self._transport.call(Request(f"/pipelines/{_path(pipeline)}/cancel", query), repeatable=False)
+
+    def retry(self, pipeline: str, instance: str, *, latest: bool = False) -> None:
+        """Gives the parked stages of an instance their attempts again; with `latest`, in the newest revision."""
+        query = {"instance": _instance(instance), "latest": latest}
+        self._transport.call(Request(f"/pipelines/{_path(pipeline)}/retry", query), repeatable=False)
+
     apublish = _in_thread(publish)
     apublish_batch = _in_thread(publish_batch)
     aapply = _in_thread(apply)
+    astart = _in_thread(start)
+    ashow = _in_thread(show)
+    acancel = _in_thread(cancel)
+    aretry = _in_thread(retry)
 
     def consume(
         self, group: str, *, concurrency: int = 1, lease: float = 30, renew_for: float = 3600
@@ -192,7 +242,7 @@ class Hadron:
         query = {"name": name or f"{socket.gethostname()[:80]}-{os.getpid()}"}
 
         def register(handler: TaskHandler) -> TaskHandler:
-            self._add(Subscription(path, query, Task, handler, concurrency, renew_for))
+            self._add(Subscription(path, query, lambda data: Task(data, self._dump), handler, concurrency, renew_for))
             return handler
 
         return register
@@ -217,11 +267,19 @@ class Hadron:
         self._running = True
         try:
             workers = [Worker(self._transport, each, lambda: self._stopping) for each in self._subscriptions]
+            self._workers = workers
             with stop_on_signals(self.stop, enabled=signals):
                 await serve(workers, self.stop, lambda: self._stopping, grace)
         finally:
             self._running = self._stopping = False
+            self._workers = []
             self._transport.close()
+
+    @property
+    def alive(self) -> bool:
+        """For a liveness probe: `run` is under way, and each handler can take work. An outage changes nothing."""
+        workers = self._workers
+        return bool(workers) and all(worker.can_work() for worker in workers)
 
     def stop(self) -> None:
         """Makes `run` finish its work and return. Any thread or signal handler may call it."""
@@ -243,6 +301,12 @@ class Hadron:
 def _path(name: str) -> str:
     namespace, _, rest = name.rpartition("/")
     return f"{quote(namespace or 'default', safe='')}/{quote(rest, safe='')}"
+
+
+def _instance(id: str) -> str:
+    if not re.fullmatch("[0-9]+/[0-9]+", id):
+        raise ValueError(f"the id of an instance is PARTITION/OFFSET, not {id!r}")
+    return id
 
 
 def _token_source(token: str | Callable[[], str] | None, file: File | None) -> Callable[[], str] | None:

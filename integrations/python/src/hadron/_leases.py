@@ -6,8 +6,9 @@ from collections.abc import Callable, Mapping
 
 from . import wire
 from ._errors import HadronError, InvalidError
+from ._json import to_json
 from ._node import SILENCE
-from ._records import duration, to_json
+from ._records import duration
 from ._transport import Request, Transport, log
 
 _BATCH_BYTES = 400 << 10

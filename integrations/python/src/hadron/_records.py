@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass
 from datetime import UTC, datetime
 from typing import Any, TypeAlias, cast
+from uuid import uuid4
 
 from . import wire
+from ._json import ToJson, to_json
 
 Header: TypeAlias = str | bytes | list[str | bytes | None] | None
 """Bytes that are UTF-8 arrive as text. A repeated name has a list."""
-
-to_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
 
 
 @dataclass(frozen=True)
@@ -44,7 +44,7 @@ class Receipt:
 class Record:
     """A stored record. Its key is text if it is UTF-8."""
 
-    def __init__(self, data: wire.RecordRow) -> None:
+    def __init__(self, data: wire.RecordRow | wire.RecordPreview) -> None:
         self.stream = data["stream"]
         self.partition = data["partition"]
         self.offset = data["offset"]
@@ -80,6 +80,34 @@ class Record:
         return f"<{type(self).__name__} {self.stream}/{self.partition}/{self.offset}>"
 
 
+@dataclass(frozen=True)
+class Run:
+    """An instance that `Hadron.start` has begun."""
+
+    id: str
+    state: str
+    """DONE, or the state in which it still is. PUBLISHED if no instance was seen yet."""
+    outputs: Mapping[str, Record | list[Record | None] | None]
+    """By names such as `charge.paid`. None stands for a record that could not be read."""
+
+
+def run(data: wire.RunResult) -> Run:
+    def record(row: wire.RecordPreview | None) -> Record | None:
+        return None if row is None else Record(row)
+
+    found = data.get("outputs", {}).items()
+    outputs = {name: [*map(record, each)] if isinstance(each, list) else record(each) for name, each in found}
+    return Run(data["id"], data["state"], outputs)
+
+
+def made_up(value: object, dump: ToJson) -> Any:
+    """Returns a value or an `Event` as a node would deliver it, for unit tests."""
+    event = as_event(value)
+    stamp = event.timestamp or datetime.now(UTC)
+    place = {"stream": "default/test", "partition": 0, "offset": 0, "recordId": uuid4().hex, "headers": {}}
+    return place | encode(event, dump) | {"timestamp": round(stamp.timestamp() * 1000)}
+
+
 def receipt(data: wire.ReceiptRow) -> Receipt:
     return Receipt(data["stream"], data["partition"], data["offset"], data["duplicate"])
 
@@ -100,8 +128,9 @@ def as_event(value: object) -> Event:
     return value if isinstance(value, Event) else Event(value)
 
 
-def encode(event: Event) -> dict[str, object]:
-    fields = _encode("key", event.key) | _encode("value", event.value)
+def encode(event: Event, value_to_json: ToJson) -> dict[str, object]:
+    # A key such as a UUID would get quotes, and then match no key that was given as text.
+    fields = _encode("key", event.key, to_json) | _encode("value", event.value, value_to_json)
     headers = {name: _encode_header(each) for name, each in (event.headers or {}).items()}
     if event.type is not None:
         headers["ce_type"] = event.type
@@ -114,12 +143,18 @@ def encode(event: Event) -> dict[str, object]:
     return fields
 
 
-def _encode(field: str, content: object) -> dict[str, object]:
+def _encode(field: str, content: object, dump: ToJson) -> dict[str, object]:
     if isinstance(content, Record):
         content = content.value
     if isinstance(content, bytes | bytearray | memoryview):
         return {field: b64encode(content).decode(), f"{field}Encoding": "base64"}
-    return {field: content if content is None or isinstance(content, str) else to_json(content)}
+    return {field: content if content is None or isinstance(content, str) else dump(content)}
+
+
+def value_bytes(value: object, dump: ToJson) -> bytes:
+    if isinstance(value, bytes | bytearray | memoryview):
+        return bytes(value)
+    return (value if isinstance(value, str) else dump(value)).encode()
 
 
 def _decode(content: str | None, encoding: str | None) -> str | bytes | None:

@@ -47,9 +47,12 @@ class Transport:
         self._token = token
         self._quiet_until: dict[str, float] = {}
 
-    def call(self, request: Request, *, repeatable: bool) -> Answer:
-        """Tries until the timeout. After an unknown outcome, only a repeatable request is sent again."""
-        deadline = time.monotonic() + self.timeout
+    def call(self, request: Request, *, repeatable: bool, waits: float = 0) -> Answer:
+        """Tries until the timeout, plus the time that the request `waits` on purpose.
+
+        After an unknown outcome, only a repeatable request is sent again.
+        """
+        deadline = time.monotonic() + self.timeout + waits
         in_doubt = False
         failures = 0
         while True:
@@ -110,7 +113,7 @@ class Transport:
         node.give_back(connection)
         if time.monotonic() - started < SILENCE:
             node.patience = SILENCE
-        if response.status == 200:
+        if response.status in (200, 202):
             with suppress(ValueError):
                 for note in json.loads(response.headers.get("Hadron-Notes", "[]")):
                     self.warn(note, f"{request.path}: {note}")

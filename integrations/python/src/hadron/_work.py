@@ -1,13 +1,16 @@
 """What handlers get, and the verdicts that follow from their results."""
 
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
+from typing import Any, Self
+from uuid import uuid4
 
 from . import wire
+from ._json import ToJson, value_to_json
 from ._leases import Lease
-from ._records import Record, as_event, encode
+from ._records import Record, as_event, encode, made_up
 
 
 class Work:
@@ -17,11 +20,17 @@ class Work:
         self.attempt = attempt
         """Counts from 1."""
         self._lease = lease
+        self._stopping: Callable[[], bool] = lambda: False
 
     @property
     def lease_lost(self) -> bool:
         """Whether another worker may have this work by now. An `async` handler is also cancelled."""
         return self._lease.lost
+
+    @property
+    def stopping(self) -> bool:
+        """Whether the worker shuts down. A long handler should then end soon, for instance with `Retry`."""
+        return self._stopping()
 
     def _verdict(self, result: object) -> dict[str, object]:
         return {"ack": True}
@@ -34,6 +43,11 @@ class Message(Record, Work):
         Record.__init__(self, data)
         name = f"message {self.stream}/{self.partition}/{self.offset}"
         Work.__init__(self, data["attempt"], Lease(name, data["ticket"], lease, lease))
+
+    @classmethod
+    def of(cls, value: object, *, attempt: int = 1) -> Self:
+        """Makes a message from a value or an `Event`, for a unit test of a handler."""
+        return cls(made_up(value, value_to_json(None)) | {"attempt": attempt, "ticket": ""}, 30)
 
 
 @dataclass(frozen=True)
@@ -51,7 +65,7 @@ class Cause:
 class Task(Work):
     """A stage's work for one instance."""
 
-    def __init__(self, data: wire.ReceivedTask) -> None:
+    def __init__(self, data: wire.ReceivedTask, dump: ToJson) -> None:
         self.pipeline = data["pipeline"]
         self.stage = data["stage"]
         self.instance = data["instance"]
@@ -68,12 +82,39 @@ class Task(Work):
         """In an `each` stage: the record at `index` of the list."""
         self.index = data.get("index")
         self.cause = _cause(data["cause"]) if "cause" in data else None
+        self._dump = dump
         self._notices: list[dict[str, object]] = []
         # The deadline is by another machine's clock, so it only counts within bounds.
         left = datetime.fromisoformat(data["deadline"]).timestamp() - time.time()
         name = f"task {self.pipeline}/{self.stage} {self.instance}"
         super().__init__(data["attempt"], Lease(name, data["ticket"], left, min(max(left, 10), 60)))
         self._lease.cancelling = data["cancelling"]
+
+    @classmethod
+    def of(
+        cls,
+        root: object,
+        *,
+        inputs: Mapping[str, object] | None = None,
+        item: object = None,
+        index: int = 0,
+        cause: Cause | None = None,
+        attempt: int = 1,
+    ) -> Self:
+        """Makes a task from values or events, for a unit test of a handler. A list among the inputs is a `many`."""
+        dump = value_to_json(None)
+        data: Any = {"pipeline": "default/test", "stage": "test", "instance": "0/0", "ticket": "", "cancelling": False}
+        data |= {"attempt": attempt, "idempotencyKey": uuid4().hex, "deadline": datetime.now(UTC).isoformat()}
+        data["root"] = made_up(root, dump)
+        data["inputs"] = {
+            name: [made_up(each, dump) for each in value] if isinstance(value, list) else made_up(value, dump)
+            for name, value in (inputs or {}).items()
+        }
+        if item is not None:
+            data |= {"item": made_up(item, dump), "index": index}
+        task = cls(data, dump)
+        task.cause = cause
+        return task
 
     @property
     def cancelling(self) -> bool:
@@ -82,13 +123,15 @@ class Task(Work):
 
     def notice(self, topic: str, value: object) -> None:
         """Adds a topic message, which is sent if the attempt succeeds."""
-        self._notices.append({"topic": topic, **_output(topic, value)})
+        self._notices.append({"topic": topic, **_output(topic, value, self._dump)})
 
     def _verdict(self, result: object) -> dict[str, object]:
         if result is not None and not isinstance(result, Mapping):
             raise TypeError(f"a stage returns a dict of its outputs, or None, but not {type(result).__name__}")
         outputs = {
-            name: [_output(name, each) for each in value] if isinstance(value, list | tuple) else _output(name, value)
+            name: [_output(name, each, self._dump) for each in value]
+            if isinstance(value, list | tuple)
+            else _output(name, value, self._dump)
             for name, value in (result or {}).items()
         }
         return {"outputs": outputs, "notices": self._notices}
@@ -101,9 +144,9 @@ def _cause(data: wire.TaskLineCause) -> Cause:
     return Cause(data["cancelled"], data["stage"], data["reason"], data["uncertain"], data.get("idempotencyKey"))
 
 
-def _output(name: str, value: object) -> dict[str, object]:
+def _output(name: str, value: object, dump: ToJson) -> dict[str, object]:
     if value is None:
         # A failed lookup must not choose a branch, or delete a key.
         raise TypeError(f"the output {name} is None: leave it out, or use Event(None) for a record without a value")
     event = as_event(value)
-    return encode(event) | ({} if event.type is None else {"type": event.type})
+    return encode(event, dump) | ({} if event.type is None else {"type": event.type})

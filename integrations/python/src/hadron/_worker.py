@@ -16,6 +16,9 @@ from ._leases import Leases, reason
 from ._transport import Request, Transport, log
 from ._work import Work
 
+_LONGEST_BLOCK = 30
+"""Seconds for which the event loop of a live worker may stand still."""
+
 
 @dataclass(frozen=True)
 class Subscription:
@@ -43,6 +46,7 @@ class Worker:
         self._freed = threading.Condition()
         self._running = 0
         self._closed = False
+        self._watched = time.monotonic()
 
     def start(self) -> None:
         for _ in range(1 if inspect.iscoroutinefunction(self._subscription.handler) else self._room()):
@@ -65,8 +69,14 @@ class Worker:
     def receives(self) -> bool:
         return self._receiver.is_alive()
 
+    def can_work(self) -> bool:
+        """False if the event loop is blocked, or if all handlers still run after the loss of their leases."""
+        hung = sum(lease.lost and lease.verdict is None for lease in self.leases.all())
+        blocked = time.monotonic() - self._watched > _LONGEST_BLOCK
+        return self.failure is None and not blocked and hung < self._subscription.concurrency
+
     def watch(self) -> None:
-        now = time.monotonic()
+        now = self._watched = time.monotonic()
         for lease in self.leases.all():
             if now > lease.expires:
                 lease.lose("no node has renewed it in time")
@@ -130,6 +140,7 @@ class Worker:
         received = [self._subscription.parse(item) for item in answer.json]
         for work in received:
             work._lease.token = token
+            work._stopping = self._stopping
         self.leases.add([work._lease for work in received])
         with self._freed:
             self._running += len(received)

@@ -116,6 +116,83 @@ class ChangeReport(TypedDict):
     """all problems; with any of them, nothing is applied"""
 
 
+class InstanceStageOutput(TypedDict):
+    """The place of an output."""
+
+    name: str
+    """the name of the output"""
+    stream: str
+    """empty = only later stages get the output"""
+    partition: int
+    """of that stream"""
+    offset: int
+    """-1 while it is on its way, or if a leader change has lost the offset"""
+    placed: bool
+    """whether it is in its stream"""
+    count: int | None
+    """the records of a list, whose place is that of its first record; null = no list"""
+
+
+class InstanceStage(TypedDict):
+    """One stage of an instance."""
+
+    name: str
+    """the name of the stage"""
+    state: Literal["PENDING", "READY", "RUNNING", "WAITING", "PARKED", "DONE", "SKIPPED", "FAILED", "STOPPED"]
+    """PENDING waits for other stages, READY for a worker, WAITING for an event or a time, and PARKED for an operator"""
+    attempts: int
+    """the number of its attempts"""
+    at: str | None
+    """the start of the running attempt, the end of the back-off, or the time limit of a wait"""
+    worker: str
+    """of the last attempt; empty = none"""
+    detail: str
+    """why the stage is SKIPPED or STOPPED; otherwise empty"""
+    items: int | None
+    """the number of items; null unless the stage has each, and has begun"""
+    itemsDone: int
+    """items that have succeeded"""
+    itemsGivenUp: int
+    """items that are parked, or left to an onFailure stage"""
+    uncertain: bool
+    """whether an attempt may have had its effect, although it gave no result"""
+    idempotencyKey: str
+    """empty for a wait, and for a stage with each but without items"""
+    index: int | None
+    """the item that has this key, a parked one if there is any"""
+    inputs: list[str]
+    """root for the event, and stage.output for the others"""
+    awaits: list[str]
+    """the event types of a WAITING stage; empty if it only sleeps"""
+    waitsFor: list[str]
+    """stages and outputs that are not done"""
+    outputs: list[InstanceStageOutput]
+    """of a stage that is done"""
+
+
+class InstanceStep(TypedDict):
+    """One line of the timeline of an instance."""
+
+    at: str
+    """when it happened"""
+    kind: Literal["DONE", "FAILED", "PARKED", "RETRIED", "CANCELLED", "RERUN", "DEAD_LETTERED", "RECEIVED", "GIVEN_UP", "COMPENSATING", "REVISED", "INTERRUPTED", "RESOLVED", "REDRIVEN"]
+    """what happened. INTERRUPTED is an attempt that the broker has ended, and does not count"""
+    stage: str
+    """empty = the whole instance"""
+    attempt: int
+    """from 1; 0 for a wait; for RERUN, the number of the new run"""
+    tookMs: int
+    """the duration of the attempt"""
+    who: str
+    """the worker, or the operator's client"""
+    text: str
+    """details, such as the reason of a failure"""
+    index: int | None
+    """of the item, from 0; null = the line is not about an item"""
+    cause: NotRequired[Literal["EVENT_NOT_KEPT", "AWAITED_EVENT_NOT_KEPT", "WAIT_WITHOUT_KEY"]]
+    """only for a failure that a retry alone cannot mend"""
+
+
 RecordKey: TypeAlias = str | None
 """A text, or Base64 if keyEncoding says so."""
 
@@ -136,6 +213,121 @@ HeaderValue: TypeAlias = str | None | BinaryHeader
 
 RecordHeaders: TypeAlias = dict[str, HeaderValue | list[HeaderValue]]
 """The value of each header, or the values of a repeated one."""
+
+
+class RecordRow(TypedDict):
+    """A record of a stream."""
+
+    stream: str
+    """the name with its namespace"""
+    partition: int
+    offset: int
+    """negative for a value of a pipeline that is in no stream"""
+    term: int
+    """the term of the leader that wrote the record"""
+    timestamp: int
+    """milliseconds since 1970"""
+    key: RecordKey
+    """null = none"""
+    keyEncoding: NotRequired[Literal["base64"]]
+    """present if the key is not UTF-8"""
+    value: RecordValue
+    valueEncoding: NotRequired[Literal["base64"]]
+    """present if the value is not UTF-8"""
+    valueText: NotRequired[str]
+    """the exact text of an embedded value, if embedding has changed it"""
+    headers: RecordHeaders
+    """by name; a repeated name has a list of values"""
+    headerOrder: NotRequired[list[str]]
+    """the name of each header, if the object cannot show their order"""
+    attempt: int
+    """counts the deliveries to a group from 1; 0 = not delivered by a group"""
+    recordId: NotRequired[str]
+    """names the record among all others, for deduplication"""
+
+
+class InstanceValue(TypedDict):
+    """The event of an instance, or one record of an output."""
+
+    name: str
+    """root for the event, or stage.output"""
+    index: NotRequired[int]
+    """the position in a list, from 0, which need not be the index of an item"""
+    bytes: int
+    """the size of the whole value; 0 if it is unknown"""
+    missing: NotRequired[str]
+    """why there is no record"""
+    record: NotRequired[RecordRow]
+    """absent if it cannot be shown"""
+    cut: NotRequired[bool]
+    """the record has only the beginning of its value"""
+
+
+class InstanceHistory(TypedDict):
+    """An instance with its stages and its timeline."""
+
+    pipeline: str
+    """as namespace/name"""
+    id: str
+    """partition/offset of its event"""
+    run: int
+    """1, or more after reruns"""
+    state: Literal["BEHIND_KEY", "DELAYED", "QUEUED", "RUNNING", "WAITING", "PARKED", "DONE", "COMPENSATED", "CANCELLED", "DEAD_LETTERED"]
+    """it has ended if it is DONE, COMPENSATED, CANCELLED or DEAD_LETTERED"""
+    at: str
+    """the parked stages, or else those that are ready, running or waiting; joined by commas"""
+    revision: int
+    """the revision of the pipeline that it follows"""
+    key: str | None
+    """of its event, cut after 256 bytes; null = none, or hidden from the caller"""
+    type: str | None
+    """the CloudEvents type of its event, like key"""
+    eventId: str | None
+    """the CloudEvents id of its event, like key"""
+    started: str
+    """when it began"""
+    ended: str | None
+    """null while it is open"""
+    ageMs: int
+    """the time since its start, by the node's clock"""
+    reason: str
+    """of its last failure; empty = none, or hidden from the caller"""
+    behind: str | None
+    """the open instance of the same key just before it"""
+    delayedUntil: str | None
+    """null unless its event has a delay that is not over"""
+    cancelling: bool
+    """whether it was cancelled with compensation"""
+    stages: list[InstanceStage]
+    """the state of each stage"""
+    timeline: list[InstanceStep]
+    """oldest first. Of many failures in a row, the first and the last two are kept"""
+    values: NotRequired[list[InstanceValue]]
+    """the event and the outputs; only on request"""
+
+
+class RetryResult(TypedDict):
+    """The result of retrying parked instances."""
+
+    pipeline: str
+    """as namespace/name"""
+    retried: int
+    """the number of instances that run again"""
+    unfit: NotRequired[int]
+    """instances that stay parked, because the newest revision does not fit them; only with parked and latest"""
+    unfitReason: NotRequired[str]
+    """why the revision does not fit one of them; empty if it fits all"""
+
+
+class CancelResult(TypedDict):
+    """The result of cancelling instances."""
+
+    pipeline: str
+    """as namespace/name"""
+    cancelled: int
+    """the number of instances that have ended, or begun to compensate"""
+    instances: NotRequired[list[str]]
+    """the ids of up to 1,000 of them; only if a key chose them"""
 
 
 class SchemaNote(TypedDict):
@@ -190,6 +382,49 @@ class RecordPreview(TypedDict):
     """the same for the value"""
 
 
+RunOutput: TypeAlias = RecordPreview | None | list[RecordPreview | None]
+"""One record, or a list of them; null = it could not be read."""
+
+
+class RunResult(TypedDict):
+    """A published event, and its instance if the caller has waited for it."""
+
+    pipeline: str
+    """as namespace/name"""
+    id: str
+    """partition/offset of the event"""
+    state: Literal["PUBLISHED", "NONE", "BEHIND_KEY", "DELAYED", "QUEUED", "RUNNING", "WAITING", "PARKED", "DONE", "COMPENSATED", "CANCELLED", "DEAD_LETTERED"]
+    """that of the instance; PUBLISHED = none was seen yet; NONE = the event has none"""
+    run: NotRequired[int]
+    """1, or more after reruns"""
+    at: NotRequired[str]
+    """the parked stages, or else those that are ready, running or waiting; joined by commas"""
+    revision: NotRequired[int]
+    """the revision of the pipeline that it follows"""
+    key: NotRequired[str | None]
+    """of its event, cut after 256 bytes; null = none, or hidden from the caller"""
+    type: NotRequired[str | None]
+    """the CloudEvents type of its event, like key"""
+    eventId: NotRequired[str | None]
+    """the CloudEvents id of its event, like key"""
+    started: NotRequired[str]
+    """when it began"""
+    ended: NotRequired[str | None]
+    """null while it is open"""
+    ageMs: NotRequired[int]
+    """the time since its start, by the node's clock"""
+    reason: NotRequired[str]
+    """of its last failure; empty = none, or hidden from the caller"""
+    behind: NotRequired[str | None]
+    """the open instance of the same key just before it"""
+    delayedUntil: NotRequired[str | None]
+    """null unless its event has a delay that is not over"""
+    cancelling: NotRequired[bool]
+    """whether it was cancelled with compensation"""
+    outputs: NotRequired[dict[str, RunOutput | None]]
+    """by stage.output: a record, or a list of records. A record that cannot be shown is null"""
+
+
 class ReceivedMessage(TypedDict):
     """A message of a group."""
 
@@ -221,37 +456,6 @@ class ReceivedMessage(TypedDict):
     """names the record among all others, for deduplication"""
     ticket: str
     """settles the message, on any node"""
-
-
-class RecordRow(TypedDict):
-    """A record of a stream."""
-
-    stream: str
-    """the name with its namespace"""
-    partition: int
-    offset: int
-    """negative for a value of a pipeline that is in no stream"""
-    term: int
-    """the term of the leader that wrote the record"""
-    timestamp: int
-    """milliseconds since 1970"""
-    key: RecordKey
-    """null = none"""
-    keyEncoding: NotRequired[Literal["base64"]]
-    """present if the key is not UTF-8"""
-    value: RecordValue
-    valueEncoding: NotRequired[Literal["base64"]]
-    """present if the value is not UTF-8"""
-    valueText: NotRequired[str]
-    """the exact text of an embedded value, if embedding has changed it"""
-    headers: RecordHeaders
-    """by name; a repeated name has a list of values"""
-    headerOrder: NotRequired[list[str]]
-    """the name of each header, if the object cannot show their order"""
-    attempt: int
-    """counts the deliveries to a group from 1; 0 = not delivered by a group"""
-    recordId: NotRequired[str]
-    """names the record among all others, for deduplication"""
 
 
 TaskInput: TypeAlias = RecordRow | list[RecordRow]

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 /** The generated files follow the records. {@code -Dhadron.rewrite=true} writes them anew. */
 class ApiTypesTest {
     private static final String ROUTES_OF_CLIENTS =
-            ".*/records|/(groups|pipelines)/.*/receive|/settle|/apply";
+            ".*/records|/(groups|pipelines)/.*/receive|/settle|/apply"
+                    + "|/pipelines/.*/(run|retry|cancel|instances/.+)";
 
     private static final Map<String, JsonNode> GENERATED = new TreeMap<>();
     private static final Map<String, JsonNode> ALL = new TreeMap<>();

@@ -141,8 +141,8 @@ final class Scene implements AutoCloseable {
         return send(target, HttpRequest.newBuilder());
     }
 
-    void post(String target, String lines) {
-        send(
+    JsonNode post(String target, String lines) {
+        return send(
                 target,
                 HttpRequest.newBuilder()
                         .header("Content-Type", "application/x-ndjson")
