@@ -31,7 +31,8 @@ record Input(InputStream text, long total) implements AutoCloseable {
             }
             InputStream in = session.env().in();
             return new Input(
-                    new TextStream(typed ? in : new Awaited(in, session, "standard input")), -1);
+                    TextStream.onlyLines(typed ? in : new Awaited(in, session, "standard input")),
+                    -1);
         }
         Path path = session.env().path(file);
         if (Files.isDirectory(path)) {
@@ -41,13 +42,14 @@ record Input(InputStream text, long total) implements AutoCloseable {
             throw OperationFailure.failed("there is no file " + file, "check the path");
         }
         if (Files.isRegularFile(path)) {
-            return new Input(new TextStream(Files.newInputStream(path)), Files.size(path));
+            return new Input(TextStream.onlyLines(Files.newInputStream(path)), Files.size(path));
         }
         // Opening a named pipe blocks until another process opens it for writing.
         try (Patience patience =
                 new Patience(session.env(), "Waiting for a process to write to " + file)) {
             return new Input(
-                    new TextStream(new Awaited(Files.newInputStream(path), session, file)), -1);
+                    TextStream.onlyLines(new Awaited(Files.newInputStream(path), session, file)),
+                    -1);
         }
     }
 

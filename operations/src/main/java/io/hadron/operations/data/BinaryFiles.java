@@ -33,14 +33,24 @@ final class BinaryFiles {
         return Map.entry(name, Pattern.compile(start, Pattern.DOTALL));
     }
 
-    /** Returns the kind of the file, or null for text. */
-    static @Nullable String kindOf(byte[] head) {
+    /** Returns the kind of a file with a known signature, or null. */
+    static @Nullable String signatureOf(byte[] head) {
         String start = new String(head, ISO_8859_1);
         for (Map.Entry<String, Pattern> kind : KINDS) {
             if (kind.getValue().matcher(start).lookingAt()) {
                 return kind.getKey();
             }
         }
+        return null;
+    }
+
+    /** Returns the kind of the file, or null for text. */
+    static @Nullable String kindOf(byte[] head) {
+        String known = signatureOf(head);
+        if (known != null) {
+            return known;
+        }
+        String start = new String(head, ISO_8859_1);
         // A crash or a truncation leaves a run of zeros in a log. Such a run counts once.
         String dense = start.replaceAll("\\x00{64,}", "\0");
         long controls = dense.chars().filter(BinaryFiles::isControl).count();

@@ -2,6 +2,7 @@ package io.hadron.operations.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.batch.PackedFile;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -45,6 +46,7 @@ public final class TextStream extends InputStream {
     private boolean packed;
     private int removed;
     private boolean onlyText;
+    private boolean onlyLines;
     private @Nullable Charset charset;
 
     public TextStream(InputStream source) {
@@ -60,6 +62,16 @@ public final class TextStream extends InputStream {
         TextStream stream = new TextStream(source);
         stream.onlyText = true;
         stream.charset = charset;
+        return stream;
+    }
+
+    /**
+     * A stream that takes lines of any bytes, but refuses workbooks, archives and other known
+     * formats.
+     */
+    public static TextStream onlyLines(InputStream source) {
+        TextStream stream = new TextStream(source);
+        stream.onlyLines = true;
         return stream;
     }
 
@@ -141,6 +153,12 @@ public final class TextStream extends InputStream {
         }
         if (onlyText) {
             requireText(head);
+        }
+        String kind = onlyLines ? BinaryFiles.signatureOf(head) : null;
+        if (kind != null) {
+            throw OperationFailure.failed(
+                    "the input is " + kind + ", not lines of text. Nothing was published",
+                    "Unpack it, or save it as CSV and use --csv. To store a file as one record, send it over HTTP.");
         }
         if (charset == null || charset.equals(StandardCharsets.UTF_8)) {
             return joined(head, in);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("e2e")
 class DailyCommandsTest {
@@ -54,6 +55,16 @@ class DailyCommandsTest {
         assertThat(cut.out().lines()).hasSize(10);
         assertThat(cut.err()).contains("there are more", "--to-end");
         assertThat(NODE.run("peek", stream, "--count", "10").err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--csv", "--atomic"})
+    void aWorkbookIsNotCutIntoLines(String options) {
+        CliRun run = pub("PK\3\4\24\0[Content_Types].xml\n\1\2\n".getBytes(UTF_8), options);
+
+        assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err()).contains("Office document", "--csv");
+        assertThat(out("peek", stream)).isEmpty();
     }
 
     @Test
