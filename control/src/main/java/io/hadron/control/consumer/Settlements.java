@@ -196,7 +196,13 @@ public final class Settlements {
         long delay = Integer.toUnsignedLong(settlement.getDelayMs());
         return switch (settlement.getVerdict()) {
             case ACK -> SettleItem.ack(token, offsets);
-            case NACK -> SettleItem.nack(token, offsets, delay == 0 ? SettleItem.BACKOFF : delay);
+            case NACK ->
+                    new SettleItem(
+                            token,
+                            SettleItem.SettleAction.NACK,
+                            offsets,
+                            delay == 0 ? SettleItem.BACKOFF : delay,
+                            settlement.getReason());
             case REJECT -> SettleItem.reject(token, offsets, settlement.getReason());
             case EXTEND ->
                     SettleItem.extend(token, offsets, delay == 0 ? SettleItem.BACKOFF : delay);

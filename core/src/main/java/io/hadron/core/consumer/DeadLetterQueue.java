@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Messages that were given up but whose copies are not confirmed yet, ordered by id. */
 final class DeadLetterQueue {
 
-    /** Replaces a reject reason that was dropped to limit memory. */
+    /** Replaces a reason that was dropped to limit memory. */
     static final String NOT_KEPT = "(not kept)";
 
     private final ArrayDeque<DeadLetterRun> runs = new ArrayDeque<>();
@@ -36,9 +36,8 @@ final class DeadLetterQueue {
     }
 
     /**
-     * Returns the reject reason for {@code moreRuns} further runs, or {@link #NOT_KEPT} if the
-     * queue already holds too much text. The queue may grow for a long time when no copies can be
-     * made.
+     * Returns the reason for {@code moreRuns} further runs, or {@link #NOT_KEPT} if the queue
+     * already holds too much text. The queue may grow for a long time when no copies can be made.
      */
     String fitting(String reason, int moreRuns) {
         long more = (long) reason.length() * moreRuns;

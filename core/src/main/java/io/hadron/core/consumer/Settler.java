@@ -221,7 +221,7 @@ final class Settler {
                             delivery.number(), SettledKind.RETRY, same.build(), notBeforeMs));
         }
         if (!exhausted.isEmpty()) {
-            givenUp.add(new GivenUp(DeadLetterOrigin.Cause.EXHAUSTED, "", exhausted));
+            givenUp.add(new GivenUp(DeadLetterOrigin.Cause.EXHAUSTED, item.reason(), exhausted));
         }
     }
 

@@ -24,9 +24,10 @@ record BatchTurn(GroupConsumer consumer, int max, Duration fillWait, BatchHandle
             batch.ackAll();
         } catch (Throwable e) { // continue with the next batch after any failure
             scope.end(messages, true);
+            String reason = (messages.size() > 1 ? "its batch has failed: " : "") + Turn.reason(e);
             for (GroupDelivery message : messages) {
                 message.shared(messages.size() > 1);
-                message.nack();
+                message.fail(reason);
             }
             Turn.failed(consumer, work, e);
         }

@@ -98,7 +98,7 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
         }
         HadronException failed = failure;
         if (failed != null) {
-            sendNack(0);
+            sendNack(0, Turn.reason(failed));
             transactions()
                     .lane()
                     .notices()
@@ -143,12 +143,19 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
     public void nack(Duration delay) {
         int delayMs = millis(delay);
         if (claim()) {
-            sendNack(delayMs);
+            sendNack(delayMs, "");
+        }
+    }
+
+    /** Fails the attempt. If it is the last one, the dead letter has the reason. */
+    void fail(String reason) {
+        if (claim()) {
+            sendNack(0, reason);
         }
     }
 
     /** After a rollback the group has often taken the message back. That is no error to report. */
-    private void sendNack(int delayMs) {
+    private void sendNack(int delayMs, String reason) {
         if (!handled) {
             push.session().inbox().suspects().failed(this);
         }
@@ -163,7 +170,7 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
                                 1,
                                 spared ? Verdict.SPARE : Verdict.NACK,
                                 delayMs,
-                                "",
+                                reason,
                                 enlisted ? new CompletableFuture<>() : null));
     }
 
@@ -289,7 +296,7 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
     public void giveUp(@Nullable HadronException failure) {
         this.failure = failure;
         push.session().enlisted(-1);
-        sendNack(0);
+        sendNack(0, failure == null ? "" : Turn.reason(failure));
     }
 
     void handlerBegins() {

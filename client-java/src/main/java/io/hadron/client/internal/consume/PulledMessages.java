@@ -209,7 +209,7 @@ final class PulledMessages extends PullChannel {
             return end(
                     Verdict.NACK,
                     delay == null ? Duration.ZERO : delay.isZero() ? Duration.ofMillis(1) : delay,
-                    "");
+                    reason);
         }
 
         @Override
@@ -224,7 +224,7 @@ final class PulledMessages extends PullChannel {
 
         @Override
         public void expire() {
-            retry(null, "");
+            retry(null, "the lease has expired");
         }
 
         @Override

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A settlement of consecutive offsets of one delivery.
  *
- * @param reason reason of a REJECT, else empty
+ * @param reason reason of a REJECT or NACK, else empty
  * @param waiting completed with the result; null = no caller waits
  */
 record Settling(
@@ -20,9 +20,12 @@ record Settling(
         @Nullable CompletableFuture<Void> waiting) {
     private static final int MAX_REASON = 1_000;
 
+    Settling {
+        reason = reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason;
+    }
+
     static Settling of(Push push, long offset, Verdict verdict, int delayMs, String reason) {
-        String kept = reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason;
-        return new Settling(push, offset, 1, verdict, delayMs, kept, null);
+        return new Settling(push, offset, 1, verdict, delayMs, reason, null);
     }
 
     static Settling awaited(Push push, long first, int count, Verdict verdict) {

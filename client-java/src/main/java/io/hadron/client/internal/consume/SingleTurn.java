@@ -1,6 +1,5 @@
 package io.hadron.client.internal.consume;
 
-import io.hadron.client.Delivery;
 import io.hadron.client.Handler;
 import io.hadron.client.Outcome;
 import io.hadron.client.internal.transaction.HandlerScope;
@@ -40,7 +39,7 @@ final class SingleTurn implements Turn {
         try {
             settle(delivery, outcomeOf(delivery, scope));
         } catch (Throwable e) { // continue with the next message after any failure
-            delivery.nack();
+            delivery.fail(Turn.reason(e));
             Turn.failed(consumer, delivery, e);
         }
     }
@@ -92,7 +91,7 @@ final class SingleTurn implements Turn {
         return waits;
     }
 
-    private void settle(Delivery delivery, @Nullable Outcome outcome) {
+    private void settle(GroupDelivery delivery, @Nullable Outcome outcome) {
         if (outcome instanceof Outcome.Ack) {
             delivery.ack();
         } else if (outcome instanceof Outcome.RetryLater later) {
@@ -100,7 +99,7 @@ final class SingleTurn implements Turn {
         } else if (outcome instanceof Outcome.Reject rejected) {
             delivery.reject(rejected.reason());
         } else {
-            delivery.nack();
+            delivery.fail("the handler returned null");
             consumer.reports()
                     .report(
                             "handling " + delivery,

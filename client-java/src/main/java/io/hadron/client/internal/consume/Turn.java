@@ -15,6 +15,21 @@ interface Turn {
      */
     boolean take(HandlerScope scope, Consumer<Object> begins);
 
+    /** Describes a failure and its causes for a dead letter. */
+    static String reason(Throwable failure) {
+        try {
+            String text = failure.toString();
+            Throwable cause = failure.getCause();
+            // Causes may form a ring.
+            for (int i = 0; cause != null && i < 4; i++, cause = cause.getCause()) {
+                text += text.contains(cause.toString()) ? "" : "; caused by " + cause;
+            }
+            return text;
+        } catch (RuntimeException e) { // the message must still be settled
+            return failure.getClass().getName();
+        }
+    }
+
     /** Reports a handler's failure, after its messages are settled. */
     static void failed(GroupConsumer consumer, Object work, Throwable failure) {
         if (failure instanceof InterruptedException) {

@@ -5,7 +5,7 @@ package io.hadron.core.consumer.model;
  *
  * @param offset the offset of the original message in this partition
  * @param attempts the number of delivery attempts
- * @param reason the text given with a reject, or an empty string
+ * @param reason the text given with a reject or the last nack, or an empty string
  */
 public record DeadLetterOrigin(long offset, int attempts, Cause cause, String reason) {
 

@@ -11,7 +11,7 @@ import io.hadron.core.machine.ByteReader;
  * @param delayMs for a nack, the delay before the redelivery, or {@link #BACKOFF} for the group's
  *     backoff; for an extend, the time to settle from now on, or {@link #BACKOFF} for the group's
  *     ack timeout; otherwise 0
- * @param reason for a reject, the reason that the dead letter will contain; otherwise empty
+ * @param reason for a reject or nack, the reason that the dead letter will contain; otherwise empty
  */
 public record SettleItem(
         DeliveryToken token, SettleAction kind, OffsetRanges ranges, long delayMs, String reason) {
