@@ -289,6 +289,8 @@ export interface ConnectorSpec {
   reset?: string | number;
   /** Written by: hadron connector skip. */
   skip?: string | number;
+  /** The event types that a sink gets, as patterns. By default all records. */
+  types?: (string | number)[];
   /** The PIPELINE/STAGE that run works on. */
   stage?: string | number;
   /** Written by a running restore. */
@@ -759,6 +761,10 @@ export interface GroupPartition {
   rejected: number;
   /** the running count of messages that left the stream before they were finished */
   skipped: number;
+  /** the running count of records of other types, or redriven for another group */
+  unmatched: number;
+  /** the running count of deliveries that a handler answered with later */
+  postponed: number;
   /** grows with each seek */
   epoch: number;
   /** the term of the leader that manages the group in this partition */
@@ -863,6 +869,8 @@ export interface GroupSpec {
   stream: string;
   /** Follows the group of this name at the source of a mirror. */
   mirror?: boolean;
+  /** The event types to deliver, as patterns. By default all records. */
+  types?: string[];
   /** Whether the messages of a key keep their order. */
   ordering?: 'none' | 'key';
   /** Whether a failed message holds up its key. Needs ordering: key. */
@@ -878,6 +886,8 @@ export interface GroupSpec {
     /** The longest delay. At most 7d. */
     to?: string;
   };
+  /** After this time from a message's first later, later counts as a failed attempt. */
+  laterWithin?: string;
   /** A message that is not settled in this time goes to another consumer. */
   ackTimeout?: string;
   /** The most unfinished messages of one partition. By default 1000000, or 100000 with ordering: key. */
@@ -1028,10 +1038,10 @@ export interface InstanceStep {
   /** when it happened */
   at: string;
   /** what happened. INTERRUPTED is an attempt that the broker has ended, and does not count */
-  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN';
+  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN' | 'POSTPONED' | 'DROPPED' | 'LATE_RESULT';
   /** empty = the whole instance */
   stage: string;
-  /** from 1; 0 for a wait; for RERUN, the number of the new run */
+  /** from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the number of such answers so far */
   attempt: number;
   /** the duration of the attempt */
   tookMs: number;
@@ -1979,6 +1989,8 @@ export interface PipelineSpec {
       };
       /** What happens if the last attempt ends without a known outcome. */
       onUnknown?: 'fail' | 'park';
+      /** After this time from the stage's begin, later counts as a failed attempt. */
+      within?: string;
     };
   })[];
 }
@@ -2298,7 +2310,11 @@ export interface ReceivedTask {
   stage: string;
   /** the id of the instance */
   instance: string;
-  /** counts from 1 */
+  /** of the pipeline's document that the instance runs */
+  revision: number;
+  /** the outputs that this revision declares for the stage */
+  declaredOutputs: TaskLineOutput[];
+  /** counts from 1; a postponed attempt keeps its number */
   attempt: number;
   /** equal in all attempts of the task; pass it to other systems */
   idempotencyKey: string;
@@ -2882,7 +2898,11 @@ export interface SettleEntry {
   fail?: string;
   /** the attempt has failed; the next one comes after this time, such as 30s */
   retryAfter?: string;
-  /** the reason for retryAfter */
+  /** the attempt has had no effect, and does not count; the next one comes after this time */
+  later?: string;
+  /** the work is done, but its result cannot be sent, for this reason; a task is parked */
+  unusable?: string;
+  /** the reason for retryAfter or later */
   reason?: string;
   /** no further attempt can succeed, for this reason */
   reject?: string;
@@ -3097,6 +3117,16 @@ export interface TaskLineCause {
   uncertain: boolean;
   /** the key of the task whose effect is uncertain */
   idempotencyKey?: string;
+}
+
+/** An output that the stage declares. */
+export interface TaskLineOutput {
+  /** the key in the verdict's outputs */
+  name: string;
+  /** whether the handler may leave it out */
+  optional: boolean;
+  /** whether it is a list of records */
+  many: boolean;
 }
 
 /** One record, or a list of them. */

@@ -59,6 +59,15 @@ public interface Delivery extends Message {
     void nack(Duration delay);
 
     /**
+     * Postpones the message without an attempt. See {@link Outcome#later}.
+     *
+     * @throws IllegalArgumentException if the delay is not 0 to 49 days
+     */
+    default void later(Duration delay) {
+        nack(delay);
+    }
+
+    /**
      * Rejects the message: the group never delivers it again and moves it to the dead-letter
      * stream, if there is one.
      *

@@ -62,6 +62,18 @@ public interface Message {
         return work == null ? recordId() : work.toString();
     }
 
+    /** Returns how often the record was sent back from a dead-letter stream; 0 = never. */
+    default int redrives() {
+        String count = header("hadron-redrives");
+        return count != null && count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+    }
+
+    /** Returns the {@link #recordId} that the record had before its first redrive. */
+    default String originalId() {
+        String first = redrives() > 0 ? header("hadron-original-id") : null;
+        return first == null ? recordId() : first;
+    }
+
     /** Returns milliseconds since 1970-01-01 UTC. */
     long timestamp();
 

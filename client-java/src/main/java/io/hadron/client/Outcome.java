@@ -16,7 +16,23 @@ public sealed interface Outcome {
      */
     record RetryLater(Duration delay) implements Outcome {
         public RetryLater {
-            Checks.notNegative("delay", delay);
+            RetryMark.check(delay);
+        }
+
+        /** Returns the delay before the next delivery. */
+        @Override
+        public Duration delay() {
+            return RetryMark.LATER.strip(delay);
+        }
+
+        /** Returns whether this is the outcome of {@link Outcome#later}, which uses no attempt. */
+        public boolean isLater() {
+            return RetryMark.LATER.isOn(delay);
+        }
+
+        @Override
+        public String toString() {
+            return (isLater() ? "Later" : "RetryLater") + "[delay=" + delay() + "]";
         }
     }
 
@@ -33,12 +49,23 @@ public sealed interface Outcome {
     }
 
     /**
-     * The group delivers the message again after this delay.
+     * The attempt has failed, and the group delivers the message again after this delay.
      *
      * @param delay 0 to 49 days
      */
     static Outcome retryLater(Duration delay) {
         return new RetryLater(delay);
+    }
+
+    /**
+     * Not now: this delivery has had no effect, as when a service answers with status 429. The
+     * group delivers the message again after the delay, and counts no attempt. Once the message has
+     * been postponed for the group's {@code laterWithin}, this counts as a failed attempt.
+     *
+     * @param delay up to 49 days; the group takes at least 100 ms, and adds up to a tenth
+     */
+    static Outcome later(Duration delay) {
+        return new RetryLater(RetryMark.LATER.put(delay));
     }
 
     /** The group delivers the message again after its configured back-off. */

@@ -37,8 +37,9 @@ public sealed interface StageOutcome {
         }
 
         /**
-         * Adds a {@code many} output. The list may be empty. The attempt fails if the list has more
-         * than 1,000 records, or if all outputs together exceed the node's {@code limits.maxBatch}.
+         * Adds a {@code many} output. The list may be empty. The stage is parked if the list has
+         * more than 1,000 records, or if all outputs together exceed the node's {@code
+         * limits.maxBatch}.
          *
          * @throws IllegalArgumentException if the output was added before
          */
@@ -100,7 +101,7 @@ public sealed interface StageOutcome {
     record Notice(String topic, Event event) {}
 
     /**
-     * The attempt has failed.
+     * The attempt has ended without a result.
      *
      * @param delay before the next attempt, up to 7 days; null = the stage's back-off
      * @param reason for the timeline; cut after 200 characters
@@ -109,8 +110,41 @@ public sealed interface StageOutcome {
         /** Refuses a negative delay. */
         public RetryLater {
             if (delay != null) {
-                Checks.notNegative("delay", delay);
+                RetryMark.check(delay);
             }
+        }
+
+        /** Returns the delay before the next attempt; null = the stage's back-off. */
+        @Override
+        public @Nullable Duration delay() {
+            return delay == null || isUnusable() ? null : RetryMark.LATER.strip(delay);
+        }
+
+        /**
+         * Returns whether this is the outcome of {@link StageOutcome#later}, which uses no attempt.
+         */
+        public boolean isLater() {
+            return RetryMark.LATER.isOn(delay);
+        }
+
+        /** Returns whether this is the outcome of {@link StageOutcome#unusable}. */
+        public boolean isUnusable() {
+            return RetryMark.UNUSABLE.isOn(delay);
+        }
+
+        /** Returns the same outcome with another reason. */
+        public RetryLater withReason(String other) {
+            return new RetryLater(delay, other);
+        }
+
+        @Override
+        public String toString() {
+            return (isLater() ? "Later" : isUnusable() ? "Unusable" : "RetryLater")
+                    + "[delay="
+                    + delay()
+                    + ", reason="
+                    + reason
+                    + "]";
         }
     }
 
@@ -138,6 +172,30 @@ public sealed interface StageOutcome {
     /** The attempt has failed; the next one follows after the stage's back-off. */
     static StageOutcome retryLater(String reason) {
         return new RetryLater(null, reason);
+    }
+
+    /**
+     * Not now: this attempt has had no effect, as when a service answers with status 429. The task
+     * comes again after the delay, with the same idempotency key, and no attempt is counted. After
+     * the stage's {@code retry.within}, this counts as a failed attempt.
+     *
+     * @param delay up to 7 days; the node takes at least 100 ms, and adds up to a tenth
+     */
+    static StageOutcome later(Duration delay) {
+        return later(delay, "");
+    }
+
+    /** As {@link #later(Duration)}, with a reason for the timeline. */
+    static StageOutcome later(Duration delay, String reason) {
+        return new RetryLater(RetryMark.LATER.put(delay), reason);
+    }
+
+    /**
+     * The work is done, but its result cannot be turned into outputs. The stage is parked with the
+     * reason, and is neither tried again nor compensated until an operator acts.
+     */
+    static StageOutcome unusable(String reason) {
+        return new RetryLater(RetryMark.UNUSABLE.put(Duration.ZERO), reason);
     }
 
     /** The stage is given up, whatever attempts it has left. */

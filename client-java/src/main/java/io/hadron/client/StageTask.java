@@ -47,7 +47,12 @@ public interface StageTask {
      */
     String instance();
 
-    /** Returns the number of this attempt, from 1. */
+    /** Returns the revision of the pipeline's document that the instance runs; 0 = unknown. */
+    default long revision() {
+        return 0;
+    }
+
+    /** Returns the number of this attempt, from 1. A postponed attempt keeps its number. */
     int attempt();
 
     /**

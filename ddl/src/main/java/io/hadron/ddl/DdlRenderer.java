@@ -64,6 +64,9 @@ public final class DdlRenderer {
             }
         }
         fields.putAll(sections);
+        if (!spec.inputTypes().isEmpty()) {
+            fields.put(WorkFields.INPUT_TYPES.name(), spec.inputTypes());
+        }
         WorkSpec job = spec.job();
         if (job != null) {
             fields.put("job", spec(job));

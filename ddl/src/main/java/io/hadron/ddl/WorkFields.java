@@ -32,6 +32,12 @@ public final class WorkFields {
     public static final WorkField ORDERING =
             optional(
                     "ordering", word("none", "key"), "Whether a sink keeps the order of each key.");
+    public static final WorkField INPUT_TYPES =
+            optional(
+                    "types",
+                    ValueType.TEXT.shaped(new ValueShape.ListOf(ValueShape.TEXT)),
+                    "The event types that a sink gets, as patterns. By default all records.");
+
     public static final WorkField RESET =
             optional("reset", rule(WorkValues::reset), "Written by: hadron connector reset.");
     public static final WorkField SKIP =

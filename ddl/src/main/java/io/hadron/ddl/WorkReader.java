@@ -20,6 +20,7 @@ import static io.hadron.ddl.WorkFields.SOURCE;
 import static io.hadron.ddl.WorkFields.STAGE;
 import static io.hadron.ddl.WorkFields.WORKERS;
 
+import io.hadron.core.fields.Field;
 import io.hadron.core.model.CodeRef;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
@@ -72,19 +73,20 @@ final class WorkReader {
         BuiltIn run = type(RUN);
         fields.read(WorkFields.OF_CONNECTOR);
         mirror();
+        inputTypes();
         submittedJob();
         common();
         settings(CONFIG, source != null ? source : sink);
         if (spec.has(SOURCE)) {
             spec.require(OUTPUT);
-            refuse("a source", SINK, STAGE, RUN, INPUT, ORDERING);
+            refuse("a source", SINK, STAGE, RUN, INPUT, ORDERING, WorkFields.INPUT_TYPES);
         } else if (spec.has(SINK)) {
             spec.require(INPUT);
             refuse("a sink", STAGE, RUN, RESET, SKIP);
         } else if (spec.has(STAGE) || spec.has(RUN)) {
             spec.require(STAGE);
             spec.require(RUN);
-            refuse("a stage handler", INPUT, OUTPUT, ORDERING, RESET, SKIP);
+            refuse("a stage handler", INPUT, OUTPUT, ORDERING, RESET, SKIP, WorkFields.INPUT_TYPES);
         } else {
             spec.require(spec.has(INPUT) ? SINK : SOURCE);
         }
@@ -109,6 +111,18 @@ final class WorkReader {
             spec.problem(JOB, "only the sink job has this field", "write sink: job");
         }
         refuse("the sink job", ACCOUNT, CONFIG, SETTINGS, OUTPUT);
+    }
+
+    /** A spec holds only texts, so the patterns are joined. */
+    private void inputTypes() {
+        WorkField field = WorkFields.INPUT_TYPES;
+        List<String> lists = spec.get(new Field.Values<>(field.path(), WorkValues.TYPE_PATTERNS));
+        if (spec.isEmptyList(field)) {
+            spec.problem(field, "is empty", "name a type, or remove 'types' to get all records");
+        }
+        if (!lists.isEmpty()) {
+            texts.put(field.name(), String.join(", ", lists));
+        }
     }
 
     private void mirror() {

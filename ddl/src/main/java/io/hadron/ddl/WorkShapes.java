@@ -54,7 +54,8 @@ final class WorkShapes {
     }
 
     private static ValueShape connector() {
-        List<Property> own = properties(WorkFields.OF_CONNECTOR, STAGE, RESTORE);
+        List<Property> own =
+                properties(WorkFields.OF_CONNECTOR, WorkFields.INPUT_TYPES, STAGE, RESTORE);
         own.add(MIRROR.property(new Mapping(properties(List.of(MIRROR_LINK, MIRROR_ID)), null)));
         own.add(JOB.property(job()));
         return withCode(

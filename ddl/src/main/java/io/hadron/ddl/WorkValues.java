@@ -5,11 +5,13 @@ import io.hadron.core.fields.ValueType;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.TypePattern;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -18,6 +20,13 @@ import java.util.stream.Stream;
 /** The rules for values of a {@link WorkField}. They throw IllegalArgumentException. */
 final class WorkValues {
     static final ValueType<String> TEXT = rule(WorkValues::notBlank);
+
+    /** Patterns of event types, separated by commas. */
+    static final ValueType<String> TYPE_PATTERNS =
+            rule(text ->
+                    Arrays.stream(text.split(",", -1))
+                            .map(String::strip)
+                            .forEach(TypePattern::parse));
 
     private WorkValues() {}
 

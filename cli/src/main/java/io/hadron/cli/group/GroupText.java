@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Consumer groups as text for people. */
@@ -55,6 +56,8 @@ public final class GroupText {
                 + stuck(rows)
                 + transactions(group)
                 + heldBack(group)
+                + count("unmatched", rows, GroupPartition::unmatched)
+                + count("postponed", rows, GroupPartition::postponed)
                 + "\n\n"
                 + PARTITIONS.render(rows);
     }
@@ -104,6 +107,12 @@ public final class GroupText {
             }
         }
         return text.toString();
+    }
+
+    private static String count(
+            String name, List<GroupPartition> rows, ToLongFunction<GroupPartition> figure) {
+        long sum = rows.stream().mapToLong(figure).sum();
+        return sum == 0 ? "" : "\n  " + name + ": " + Figures.count(sum) + " so far";
     }
 
     private static String heldBack(GroupDetails group) {

@@ -34,6 +34,15 @@ record StepText(InstanceInfo info) {
                             + (step.who().isEmpty() ? "" : " by " + step.who())
                             + " was interrupted, and does not count"
                             + reason(step);
+            case "POSTPONED" ->
+                    "postponed by "
+                            + step.who()
+                            + (step.attempt() > 1
+                                    ? ", " + Figures.count(step.attempt()) + " times so far"
+                                    : "")
+                            + reason(step);
+            case "DROPPED" -> "dropped " + step.text() + ", which only a newer revision declares";
+            case "LATE_RESULT" -> "a result came too late; the stage will not be compensated";
             case "RESOLVED" -> "resolved by " + step.who() + reason(step);
             case "REDRIVEN" -> "redriven by " + step.who() + ", with the same idempotency keys";
             case "RETRIED" -> "retried by " + step.who();

@@ -158,7 +158,14 @@ public final class Timeline {
                             null,
                             "",
                             "waits for " + info.behind() + ", an earlier instance of its key");
-            case "DELAYED" -> line(null, "", "its event is delayed until " + info.delayedUntil());
+            case "DELAYED" ->
+                    line(
+                            null,
+                            "",
+                            (info.stages().stream().anyMatch(stage -> stage.at() != null)
+                                            ? "rests without a place in maxParallel until "
+                                            : "its event is delayed until ")
+                                    + info.delayedUntil());
             case "QUEUED" -> line(null, "", "waits until fewer than maxParallel instances run");
             default -> {}
         }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "work",
         description = {
             "Handle a stage with a program in any language.",
-            "The program reads a task as one line of JSON, and prints one line: {\"outputs\": {NAME: {\"value\": ...}}}, {\"fail\": \"why\"}, {\"retryAfter\": \"10s\"} or {\"reject\": \"why\"}. Before that it may print {\"extend\": \"5m\"}.",
+            "The program reads a task as one line of JSON, and prints one line: {\"outputs\": {NAME: {\"value\": ...}}}, {\"fail\": \"why\"}, {\"retryAfter\": \"10s\"}, {\"later\": \"30s\"}, which uses no attempt, or {\"reject\": \"why\"}. Before that it may print {\"extend\": \"5m\"}.",
             "A list is an array of records, and an absent output is left out. The task of an each stage has the fields item and index, and that of an onFailure stage has cause.",
             "Each task has its deadline, and cancelling. Print reject only if the work has certainly had no effect, and fail otherwise."
         })

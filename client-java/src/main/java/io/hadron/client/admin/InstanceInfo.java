@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param state BEHIND_KEY, DELAYED, QUEUED, RUNNING, WAITING, PARKED, DONE, COMPENSATED, CANCELLED
  *     or DEAD_LETTERED
  * @param ended null while it is open
- * @param delayedUntil null unless its event has a delay that is not over
+ * @param delayedUntil null unless its event has a delay that is not over, or its handlers have
+ *     postponed all its tasks
  * @param behind the open instance of the same key just before it; null = none
  * @param timeline oldest first; in lists, only the last failure, or that of each parked stage
  * @param now the time of the answer, on the broker's clock
@@ -133,9 +134,11 @@ public record InstanceInfo(
      *
      * @param kind DONE, FAILED, PARKED, RETRIED, CANCELLED, RERUN, DEAD_LETTERED, RECEIVED,
      *     GIVEN_UP, COMPENSATING, REVISED, INTERRUPTED (an attempt that the broker has ended, and
-     *     does not count), RESOLVED or REDRIVEN
+     *     does not count), RESOLVED, REDRIVEN, POSTPONED, DROPPED (outputs that only a newer
+     *     revision declares) or LATE_RESULT
      * @param stage empty = the whole instance
-     * @param attempt from 1; 0 for a wait; for RERUN, the number of the new run
+     * @param attempt from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the
+     *     number of such answers so far
      * @param who the worker, or the operator's client
      * @param index of the item, from 0; null = the line is not about an item
      */

@@ -12,9 +12,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Records the publishing and consuming of a client in meters named {@code hadron.client.*}. */
 public final class MicrometerMetrics implements Interceptor {
@@ -75,8 +77,16 @@ public final class MicrometerMetrics implements Interceptor {
                         timer.apply("retry"),
                         Outcome.Reject.class,
                         timer.apply("reject"));
+        Timer later = timer.apply("later");
         Timer failed = timer.apply("exception");
-        return delivery -> timed(() -> handler.handle(delivery), timers, failed);
+        return delivery ->
+                timed(
+                        () -> handler.handle(delivery),
+                        outcome ->
+                                outcome instanceof Outcome.RetryLater retry && retry.isLater()
+                                        ? later
+                                        : timers.get(outcome.getClass()),
+                        failed);
     }
 
     @Override
@@ -99,11 +109,19 @@ public final class MicrometerMetrics implements Interceptor {
                         timer.apply("retry"),
                         StageOutcome.Reject.class,
                         timer.apply("reject"));
+        Timer later = timer.apply("later");
         Timer failed = timer.apply("exception");
-        return task -> timed(() -> handler.handle(task), timers, failed);
+        return task ->
+                timed(
+                        () -> handler.handle(task),
+                        outcome ->
+                                outcome instanceof StageOutcome.RetryLater retry && retry.isLater()
+                                        ? later
+                                        : timers.get(outcome.getClass()),
+                        failed);
     }
 
-    private <T> T timed(Callable<T> call, Map<Class<?>, Timer> byOutcome, Timer failed)
+    private <T> T timed(Callable<T> call, Function<T, @Nullable Timer> byOutcome, Timer failed)
             throws Exception {
         Timer.Sample sample = Timer.start(registry);
         T outcome = null;
@@ -112,7 +130,9 @@ public final class MicrometerMetrics implements Interceptor {
             return outcome;
         } finally {
             sample.stop(
-                    outcome == null ? failed : byOutcome.getOrDefault(outcome.getClass(), failed));
+                    outcome == null
+                            ? failed
+                            : Objects.requireNonNullElse(byOutcome.apply(outcome), failed));
         }
     }
 

@@ -82,6 +82,7 @@ public final class ChannelTable {
      * @param pullBytes the largest batch for a consumer that pulls; 0 = it does not pull
      * @param takesRuns whether the consumer keeps the order of a key itself
      * @param knowsWaits whether the consumer takes pushes that only name the cause of a wait
+     * @param isolates whether the consumer wants one suspect at a time
      */
     public record Joining(
             String name,
@@ -90,7 +91,8 @@ public final class ChannelTable {
             boolean knowsAsides,
             long pullBytes,
             boolean takesRuns,
-            boolean knowsWaits) {
+            boolean knowsWaits,
+            boolean isolates) {
         /** A consumer that is not told of waits. */
         public Joining(
                 String name,
@@ -99,7 +101,7 @@ public final class ChannelTable {
                 boolean knowsAsides,
                 long pullBytes,
                 boolean takesRuns) {
-            this(name, credit, reportsTakes, knowsAsides, pullBytes, takesRuns, false);
+            this(name, credit, reportsTakes, knowsAsides, pullBytes, takesRuns, false, false);
         }
 
         /** A consumer that gets one message of a key at a time. */
@@ -139,7 +141,8 @@ public final class ChannelTable {
                         member,
                         0,
                         joining.reportsTakes(),
-                        joining.takesRuns() && leader.allowsRuns()),
+                        joining.takesRuns() && leader.allowsRuns(),
+                        joining.isolates()),
                 new ConsumerReply() {
                     @Override
                     public void outcome(ConsumerOutcome outcome) {
@@ -174,6 +177,7 @@ public final class ChannelTable {
                         .setEpoch(status.epoch())
                         .setKnowsTakes(true)
                         .setKnowsReturns(true)
+                        .setKnowsLater(true)
                         .setAckTimeoutMs(directory.ackTimeoutMs(channel.group()))
                         .setPulls(channel.pulls())
                         .build());

@@ -307,6 +307,7 @@ final class DeliveryChannel {
                         .setEpoch(token.epoch())
                         .setReuseLast(sent.isKept(batches.getFirst()))
                         .setAgain(deliver.again())
+                        .setSuspect(deliver.suspect())
                         .setBacklog(backlog);
         for (AttemptRange range : deliver.ranges()) {
             header.addRanges(

@@ -8,12 +8,15 @@ import io.hadron.control.share.Team;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
+import io.hadron.control.stream.RecordAudience;
 import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.DeliveryPlan;
 import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.consumer.model.HeadLimit;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.ScreenedBatches;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.partition.Intent;
 import io.hadron.proto.wire.Failure;
 import java.util.List;
@@ -113,7 +116,7 @@ final class DeliveryPump {
             return;
         }
         HeldBatches group = heldFor(plan);
-        List<StoredBatch> batches = group.from(plan.ranges(), widens(plan));
+        List<StoredBatch> batches = group.from(toRead(plan), widens(plan));
         if (!batches.isEmpty()) {
             deliver(plan, batches);
             return;
@@ -170,7 +173,7 @@ final class DeliveryPump {
             case ReadResult.Batches found when aside -> deliver(plan, found.batches());
             case ReadResult.Batches found -> {
                 HeldBatches group = heldFor(plan);
-                deliver(plan, group.take(found.batches(), plan.ranges(), widens(plan)));
+                deliver(plan, group.take(found.batches(), toRead(plan), widens(plan)));
             }
             case ReadResult.Deleted deleted -> {
                 leader.abandon(plan);
@@ -244,7 +247,9 @@ final class DeliveryPump {
         }
         channels.learnRecordSize(batches);
         leader.countTombstones(plan.group());
-        if (leader.machine().needsKeys(plan) || KeyAndDelayReader.hasDelays(batches)) {
+        if (leader.machine().needsKeys(plan)
+                || KeyAndDelayReader.hasDelays(batches)
+                || (hasTypes(plan) && !isScreened(plan))) {
             // Other partitions may have used the room while this one was reading.
             long first = plan.ranges().first();
             if (plan.fresh()
@@ -253,8 +258,16 @@ final class DeliveryPump {
                 leader.abandon(plan);
                 return;
             }
-            ScreenedBatches read = KeyAndDelayReader.read(plan, batches, partition.intents());
-            screened += read.records().size();
+            ScreenedBatches read =
+                    KeyAndDelayReader.read(
+                            plan,
+                            batches,
+                            partition.intents(),
+                            RecordAudience.ofGroup(partition, plan.group()));
+            screened += read.records().size() + (int) read.unmatched().count();
+            if (plan.fresh() && read.end() > first) {
+                heldFor(plan).screened = OffsetRanges.of(first, read.end()).minus(read.unmatched());
+            }
             if (leader.screen(plan, read)) {
                 batches.forEach(batch -> batch.payload().release());
                 return;
@@ -270,6 +283,23 @@ final class DeliveryPump {
         if (group != null) {
             group.releaseBelow(selection.readTo());
         }
+    }
+
+    private boolean hasTypes(DeliveryPlan plan) {
+        SchemaObject.GroupInfo group = partition.metadata().group(plan.group());
+        return group != null && !group.spec().types().isEmpty();
+    }
+
+    /** Spares a consumer with little credit the opening of the same batch for every few records. */
+    private boolean isScreened(DeliveryPlan plan) {
+        return !plan.fresh() && plan.ranges().minus(heldFor(plan).screened).isEmpty();
+    }
+
+    /** A plan is as wide as the credit, but few of its records may have the group's types. */
+    private OffsetRanges toRead(DeliveryPlan plan) {
+        return plan.fresh() && hasTypes(plan)
+                ? OffsetRanges.of(plan.ranges().first(), plan.ranges().first() + MAX_RECORDS)
+                : plan.ranges();
     }
 
     private HeldBatches heldFor(DeliveryPlan plan) {

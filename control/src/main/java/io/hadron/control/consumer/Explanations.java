@@ -4,8 +4,10 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
+import io.hadron.control.stream.RecordAudience;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.model.BlockedLane;
+import io.hadron.core.consumer.model.GroupStatus;
 import io.hadron.core.consumer.model.OffsetFate;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
@@ -18,6 +20,7 @@ import io.hadron.proto.wire.ExplainResponse;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.GroupPartition;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +118,15 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                                                             + ")")
                                             .build()),
                     _ -> reply.answer(plain));
+        } else if (fate instanceof OffsetFate.Finished
+                && !partition.intents().isDropped(offset)
+                && (!group.spec().types().isEmpty() || hasUnmatched())) {
+            RecordLookup.find(
+                    partition,
+                    offset,
+                    RecordAudience.ofGroup(partition, group.id()),
+                    found -> reply.answer(found.unmatched() ? unmatched() : plain),
+                    _ -> reply.answer(plain));
         } else if (plain.getReason().equals("AHEAD")
                 || (fate instanceof OffsetFate.Waiting due
                         && due.attempts() == 0
@@ -122,6 +134,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
             RecordLookup.find(
                     partition,
                     offset,
+                    RecordAudience.ofGroup(partition, group.id()),
                     found -> reply.answer(byRecord(found, offset, plain)),
                     failure -> reply.answer(stall == null ? withCause(plain, failure) : plain));
         } else {
@@ -136,9 +149,30 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                     "FINISHED",
                     "its transaction was rolled back, or it is no record for consumers");
         }
+        if (found.unmatched()) {
+            return unmatched();
+        }
         return found.dueMs() > controller.leader().wallMs()
                 ? describe(new OffsetFate.Delayed(found.dueMs()), group, partition, offset)
                 : plain;
+    }
+
+    private boolean hasUnmatched() {
+        GroupStatus status = controller.machine().status(group.id());
+        return status != null && status.counters().unmatched() > 0;
+    }
+
+    private ExplainResponse unmatched() {
+        List<String> types = group.spec().types();
+        return answer(
+                "UNMATCHED",
+                (types.isEmpty() ? "it" : "its type is none of " + types + ", or it")
+                        + " was redriven for another group, so the group passes it over");
+    }
+
+    private boolean isPostponed(long offset) {
+        GroupReport report = controller.machine().report(group.id());
+        return report != null && report.isPostponed(offset);
     }
 
     /** Returns the failed read that holds up a message, or null. */
@@ -180,7 +214,9 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
 
     /** In a backlog all keys wait long, although their first messages keep changing. */
     private long stuckSinceMs(@Nullable OffsetFate first, long waitingSinceMs) {
-        if (first instanceof OffsetFate.Waiting due && due.attempts() == 0) {
+        if (first instanceof OffsetFate.Waiting due
+                && due.attempts() == 0
+                && due.notBeforeMs() == 0) {
             return 0;
         }
         return first instanceof OffsetFate.InFlight flight && flight.attempt() == 1
@@ -245,6 +281,15 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                             "DELAYED",
                             "its publisher has delayed it until "
                                     + Instant.ofEpochMilli(delayed.dueMs()));
+            case OffsetFate.Waiting due when isPostponed(offset) && due.notBeforeMs() > 0 ->
+                    answer(
+                            "WAITING",
+                            "a handler has postponed it; it comes again at "
+                                    + time(due.notBeforeMs())
+                                    + ", after "
+                                    + due.attempts()
+                                    + " failed attempts"
+                                    + (due.paused() ? "; the group is paused" : ""));
             case OffsetFate.Waiting due when due.attempts() == 0 ->
                     answer(
                             "WAITING",

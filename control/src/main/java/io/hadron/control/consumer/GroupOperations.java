@@ -259,6 +259,8 @@ public final class GroupOperations {
                 .setMembers(status.members().size())
                 .setAcked(counters.acked())
                 .setRedelivered(counters.redelivered())
+                .setPostponed(counters.postponed())
+                .setUnmatched(counters.unmatched())
                 .setDeadLettered(counters.deadLettered())
                 .setRejected(counters.rejected())
                 .setSkipped(counters.trimmed());

@@ -20,6 +20,9 @@ final class HeldBatches {
     private final Deque<StoredBatch> batches = new ArrayDeque<>();
     private final KeptOffsets kept = new KeptOffsets();
 
+    /** The last screening of new records has found these to be for the group. */
+    OffsetRanges screened = OffsetRanges.empty();
+
     HeldBatches(ReadMemory memory) {
         this.memory = memory;
     }
@@ -95,6 +98,7 @@ final class HeldBatches {
 
     void clear() {
         batches.forEach(this::release);
+        screened = OffsetRanges.empty();
         batches.clear();
     }
 

@@ -6,6 +6,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
+import io.hadron.control.stream.RecordAudience;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.Failure;
@@ -28,10 +29,11 @@ final class RecordLookup {
      * @param key for display; empty if there is none, or if the record cannot be read now
      * @param dueMs the end of its delay, or 0
      * @param absent whether the log has the offset, but no record at it
+     * @param unmatched whether the record is not for the audience of the lookup
      */
-    record Found(String key, long dueMs, boolean absent) {
-        static final Found NOTHING = new Found("", 0, false);
-        static final Found ABSENT = new Found("", 0, true);
+    record Found(String key, long dueMs, boolean absent, boolean unmatched) {
+        static final Found NOTHING = new Found("", 0, false, false);
+        static final Found ABSENT = new Found("", 0, true, false);
     }
 
     /** Whether records may have been removed from the middle of the log. The tier removes none. */
@@ -44,6 +46,15 @@ final class RecordLookup {
             long offset,
             Consumer<Found> then,
             Consumer<Failure> failed) {
+        find(partition, offset, RecordAudience.ANY, then, failed);
+    }
+
+    static void find(
+            ReadablePartition partition,
+            long offset,
+            RecordAudience audience,
+            Consumer<Found> then,
+            Consumer<Failure> failed) {
         read(
                 partition,
                 offset,
@@ -52,7 +63,7 @@ final class RecordLookup {
                         then.accept(
                                 batches.isEmpty()
                                         ? Found.NOTHING
-                                        : found(batches.getFirst(), offset)),
+                                        : found(batches.getFirst(), offset, audience)),
                 failed);
     }
 
@@ -91,14 +102,15 @@ final class RecordLookup {
                         });
     }
 
-    private static Found found(StoredBatch batch, long offset) {
+    private static Found found(StoredBatch batch, long offset, RecordAudience audience) {
         RecordView record = BatchRecords.at(batch, offset);
         return record == null
                 ? Found.ABSENT
                 : new Found(
                         shown(record.key()),
                         KeyAndDelayReader.dueMs(BatchRecords.view(batch), record),
-                        false);
+                        false,
+                        !audience.takes(BatchRecords.view(batch), record));
     }
 
     /** Returns the start of a key as text, or in hexadecimal if it is not printable. */

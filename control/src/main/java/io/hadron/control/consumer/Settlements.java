@@ -3,6 +3,7 @@ package io.hadron.control.consumer;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.ConsumerLimits;
 import io.hadron.core.consumer.model.ConsumerOutcome;
@@ -10,6 +11,8 @@ import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.consumer.model.SettleItemResult;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.SettleRequest;
@@ -78,7 +81,8 @@ public final class Settlements {
         controller
                 .leader()
                 .step(
-                        new ConsumerInput.Settle(channel.group(), member, items),
+                        new ConsumerInput.Settle(
+                                channel.group(), member, items, laterWithinMs(channel)),
                         new ConsumerReply() {
                             @Override
                             public boolean isAwaited() {
@@ -107,6 +111,14 @@ public final class Settlements {
                                 reply.fail(failure);
                             }
                         });
+    }
+
+    private long laterWithinMs(DeliveryChannel channel) {
+        MetadataView metadata = controller.partition().metadata();
+        SchemaObject.GroupInfo group = metadata.group(channel.group());
+        return group == null || metadata.featureLevel() < FeatureLevel.HANDLERS
+                ? ConsumerInput.Settle.NO_LATER
+                : group.spec().laterWithin().toMillis();
     }
 
     private static void tooMany(Reply<SettleResponse> reply) {
@@ -202,6 +214,20 @@ public final class Settlements {
                             SettleItem.SettleAction.NACK,
                             offsets,
                             delay == 0 ? SettleItem.BACKOFF : delay,
+                            settlement.getReason());
+            case LATER ->
+                    new SettleItem(
+                            token,
+                            SettleItem.SettleAction.LATER,
+                            offsets,
+                            delay,
+                            settlement.getReason());
+            case LOST ->
+                    new SettleItem(
+                            token,
+                            SettleItem.SettleAction.LOST,
+                            offsets,
+                            SettleItem.BACKOFF,
                             settlement.getReason());
             case REJECT -> SettleItem.reject(token, offsets, settlement.getReason());
             case EXTEND ->

@@ -5,9 +5,11 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
+import io.hadron.control.stream.RecordAudience;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.RecordView;
 import java.util.List;
 import java.util.Map;
@@ -161,8 +163,14 @@ final class InputReader {
                     pause(MEMORY_RETRY_MS);
                     return Math.max(first, batch.baseOffset());
                 }
+                BatchView header = BatchRecords.view(batch);
+                RecordAudience audience =
+                        header.hasDelays()
+                                ? RecordAudience.ofPipeline(partition, id)
+                                : RecordAudience.ANY;
                 while (records.next()) {
-                    if (!receiver.take(records.record(), view)) {
+                    if (audience.takes(header, records.record())
+                            && !receiver.take(records.record(), view)) {
                         return records.record().offset();
                     }
                 }

@@ -35,6 +35,10 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         private static final long serialVersionUID = 1;
 
         final ErrorCode code;
+
+        /** The same result may be accepted later. */
+        final boolean passing;
+
         private final String advice;
 
         Refused(ErrorCode code, String message) {
@@ -42,9 +46,14 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         }
 
         Refused(ErrorCode code, String message, String advice) {
+            this(code, message, advice, false);
+        }
+
+        Refused(ErrorCode code, String message, String advice, boolean passing) {
             super(message, null, false, false);
             this.code = code;
             this.advice = advice;
+            this.passing = passing;
         }
 
         Failure failure() {
@@ -82,11 +91,13 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         List<StageSpec.Output> declared = held.spec().outputs();
         int[] records = new int[declared.size()];
         for (TaskOutput output : report.getOutputsList()) {
-            records[position(output.getName())]++;
+            if (!isDropped(output.getName())) {
+                records[position(output.getName())]++;
+            }
         }
         int lists = 0;
         for (String name : report.getListsList()) {
-            lists |= 1 << position(name);
+            lists |= isDropped(name) ? 0 : 1 << position(name);
         }
         int absent = 0;
         for (int i = 0; i < records.length; i++) {
@@ -107,6 +118,25 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
             }
         }
         return absent;
+    }
+
+    /** Returns the outputs of the report that only a newer revision declares. */
+    List<String> dropped() {
+        List<String> names = new ArrayList<>(0);
+        for (TaskOutput output : report.getOutputsList()) {
+            if (!names.contains(output.getName()) && isDropped(output.getName())) {
+                names.add(output.getName());
+            }
+        }
+        return names;
+    }
+
+    /** An operator's result has no token, and must fit as it is. */
+    private boolean isDropped(String name) {
+        return held.spec().outputIndex(name) < 0
+                && report.getToken() != 0
+                && writer.view.sparesHealthyWork()
+                && writer.view.isDeclaredLater(held, name);
     }
 
     private int position(String name) throws Refused {
@@ -234,7 +264,8 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
             throw new Refused(
                     ErrorCode.RECORD_TOO_LARGE,
                     what + ": " + lack,
-                    "If the stage is parked by then, retry it.");
+                    "If the stage is parked by then, retry it.",
+                    true);
         }
     }
 }

@@ -359,6 +359,9 @@ public final class PipelineTerm {
         if (level >= FeatureLevel.JOURNAL) {
             writer.step(new PipelineInput.BeginRows());
         }
+        if (level >= FeatureLevel.HANDLERS) {
+            writer.step(new PipelineInput.BeginHandlerRules());
+        }
         long origin = level < FeatureLevel.SURVIVAL ? 0 : partition.originAt(Long.MAX_VALUE);
         if (origin != 0 && partition.originAt(0) == 0) {
             writer.step(new PipelineInput.Salt(origin));

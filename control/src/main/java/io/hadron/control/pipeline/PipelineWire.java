@@ -59,6 +59,7 @@ final class PipelineWire {
                             .setWait(stage.isWait())
                             .setAwaiting(stage.awaiting())
                             .setSkipped(stage.skipped())
+                            .setPostponed(stage.postponed())
                             .setUncertain(view.uncertain(stage.name()))
                             .setBackingOff(stage.backingOff())
                             .setInFlight(stage.inFlight())
@@ -157,7 +158,8 @@ final class PipelineWire {
                         .filter(note ->
                                 !note.text().isEmpty()
                                         && note.stage() >= 0
-                                        && note.kind() != TimelineNote.Kind.DEAD_LETTERED)
+                                        && note.kind() != TimelineNote.Kind.DEAD_LETTERED
+                                        && note.kind() != TimelineNote.Kind.DROPPED)
                         .toList();
         Map<Integer, TimelineNote> parked = new LinkedHashMap<>();
         for (TimelineNote note : reasons) {

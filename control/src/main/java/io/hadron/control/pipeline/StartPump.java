@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 final class StartPump implements InputReader.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(StartPump.class);
     private static final long HEAP_RETRY_MS = 250;
+    private static final long LONG_BACK_OFF_MS = 2_000;
 
     /** Limits of the events that are held in memory, since a compressed batch may hold many. */
     private static final int MOST_EVENTS = 4_096;
@@ -124,6 +125,14 @@ final class StartPump implements InputReader.Receiver {
         }
         if (problem != null) {
             return problem;
+        }
+        String resting = writer.view.stageThatBacksOff(id, writer.nowMs() + LONG_BACK_OFF_MS);
+        if (resting != null
+                && !view.isPaused()
+                && (view.head() < partition.log().committedEnd() || view.hasQueued())) {
+            return "events wait, because all places of maxParallel are held by tasks in back-off, such as those of the stage "
+                    + resting
+                    + ". Mend the cause of their failures, let the handler answer 'later' with 10s or more, or raise maxParallel";
         }
         return isHeld(view)
                 ? "events wait in the stream, because open instances fill their part of the node's heap."

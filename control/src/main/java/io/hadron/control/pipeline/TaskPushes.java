@@ -41,6 +41,7 @@ record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
                             .setRound(task.round())
                             .setAttempt(task.attempt())
                             .setConfirm(task.confirm() || worker.isPaused())
+                            .setSuspect(task.suspect())
                             .setShape(graphs.indexOf(task.graph())));
         }
         return push.build();
@@ -52,6 +53,7 @@ record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
         TaskShape.Builder shape =
                 TaskShape.newBuilder()
                         .setRevision(graph.revision())
+                        .setDropsOutputs(graph.rules().sparesHealthyWork())
                         .setTimeoutMs(stage.timeout().toMillis());
         for (StageSpec.Dependency needed : stage.inputs()) {
             shape.addInputs(needed.toString()).addInputStreams(stream(graph, needed));

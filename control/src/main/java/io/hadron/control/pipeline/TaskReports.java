@@ -110,7 +110,9 @@ final class TaskReports {
         Purpose purpose =
                 name.getUnbegun()
                         ? Purpose.RETURN
-                        : name.getHasResult() ? Purpose.RESULT : Purpose.ANY;
+                        : name.getCompletes()
+                                ? Purpose.COMPLETION
+                                : name.getHasResult() ? Purpose.RESULT : Purpose.ANY;
         int item = name.hasItem() ? name.getItem() : PipelineEntry.Ref.NO_ITEM;
         PipelineView view = writer.view.pipeline(worker.pipeline());
         StageKeyBuilder key = view == null ? null : view.key(name.getOffset(), worker.stage());
@@ -192,11 +194,8 @@ final class TaskReports {
                     case TASK_TAKE -> accepts(new PipelineInput.Take(worker, token));
                     case TASK_TAKE_DURABLY -> accepts(new PipelineInput.TakeDurably(worker, token));
                     case TASK_EXTEND -> accepts(new PipelineInput.Extend(worker, token, delayMs));
-                    case TASK_RETRY -> {
-                        RetryChoice retry =
-                                report.hasDelayMs() ? new RetryChoice.After(delayMs) : BACK_OFF;
-                        yield fail(worker, report, report.getReason(), retry);
-                    }
+                    case TASK_RETRY ->
+                            fail(worker, report, report.getReason(), retryOf(report, delayMs));
                     case TASK_REJECT ->
                             fail(worker, report, report.getReason(), new RetryChoice.Never());
                     case TASK_RETURN -> accepts(new PipelineInput.GiveBack(worker, token));
@@ -207,7 +206,12 @@ final class TaskReports {
                 live = complete(worker, report, outputs, completions);
             } catch (Refused e) {
                 String reason = String.valueOf(e.getMessage());
-                boolean _ = fail(worker, report, reason + " [" + e.code + "]", BACK_OFF);
+                boolean _ =
+                        fail(
+                                worker,
+                                report,
+                                reason + " [" + e.code + "]",
+                                new RetryChoice.Unusable(e.passing));
                 return e.failure();
             }
         }
@@ -216,6 +220,16 @@ final class TaskReports {
                 : Failures.of(
                         ErrorCode.STALE_DELIVERY,
                         "the task is no longer with this worker: its time was over, it was cancelled, or another worker has it");
+    }
+
+    private static RetryChoice retryOf(TaskReport report, long delayMs) {
+        if (report.getUnusable()) {
+            return new RetryChoice.Unusable(false);
+        }
+        if (report.getLater()) {
+            return new RetryChoice.Later(delayMs);
+        }
+        return report.hasDelayMs() ? new RetryChoice.After(delayMs) : BACK_OFF;
     }
 
     private boolean accepts(PipelineInput input) {
@@ -229,7 +243,7 @@ final class TaskReports {
                 accepts(
                         new PipelineInput.Fail(
                                 worker, report.getToken(), report.getTookMs(), kept, retry));
-        if (live) {
+        if (live && !(retry instanceof RetryChoice.Later)) {
             writer.services
                     .traffic()
                     .stageEnded(worker.pipelineName(), worker.stage(), false, report.getTookMs());
@@ -248,7 +262,14 @@ final class TaskReports {
             // This frees the place of the stale task. A return would say that it has not run.
             return accepts(new PipelineInput.Fail(worker, report.getToken(), 0, "", BACK_OFF));
         }
-        DefiniteTaskResult.Done done = new OutputChecks(writer, held, report).result(outputs);
+        OutputChecks checks = new OutputChecks(writer, held, report);
+        DefiniteTaskResult.Done done = checks.result(outputs);
+        List<String> dropped = checks.dropped();
+        if (!dropped.isEmpty()) {
+            writer.step(
+                    new PipelineInput.DropOutputs(
+                            worker, report.getToken(), String.join(", ", dropped)));
+        }
         List<TargetPartition> targets = new ArrayList<>(outputs.size());
         for (PipelineEntry.Piece piece : done.pieces()) {
             TargetPartition target = piece.target();

@@ -6,6 +6,7 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.Failure;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +22,16 @@ public final class CompactedWrites {
             return null;
         }
         BatchView batch = BatchView.of(bytes.slice(), 0);
-        // A delayed record would replace the value of its key before groups may see it.
-        if (batch.hasDelays()) {
-            return Failures.builder(
-                            ErrorCode.INVALID_BATCH,
-                            stream + " is compacted, so its records cannot be delayed")
-                    .setAdvice("Publish without a delay.")
-                    .build();
-        }
         BatchReader records = BatchRecords.open(batch);
         while (records.next()) {
+            // A delayed record would replace the value of its key before groups may see it.
+            if (batch.hasDelays() && records.record().header(ReservedHeaders.DELIVER_AT) != null) {
+                return Failures.builder(
+                                ErrorCode.INVALID_BATCH,
+                                stream + " is compacted, so its records cannot be delayed")
+                        .setAdvice("Publish without a delay.")
+                        .build();
+            }
             if (!records.record().hasKey()) {
                 return Failures.of(
                         ErrorCode.KEY_REQUIRED,

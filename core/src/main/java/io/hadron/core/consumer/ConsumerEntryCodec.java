@@ -183,6 +183,12 @@ public final class ConsumerEntryCodec {
                 out.writeNumber(e.missed());
                 out.writeNumber(e.unread());
             }
+            case ConsumerEntry.Unmatched e -> {
+                out.writeByte(26);
+                out.writeNumber(e.group().value());
+                FieldCodec.writeRanges(out, e.waiting());
+                out.writeNumber(e.passed());
+            }
             case ConsumerEntry.Unparked e -> {
                 out.writeByte(16);
                 out.writeNumber(e.group().value());
@@ -239,6 +245,9 @@ public final class ConsumerEntryCodec {
             case 25 ->
                     new ConsumerEntry.TombstonesPassed(
                             in.readObject(), in.readNumber(), in.readNumber(), in.readNumber());
+            case 26 ->
+                    new ConsumerEntry.Unmatched(
+                            in.readObject(), FieldCodec.readRanges(in), in.readNumber());
             default ->
                     throw new MalformedConsumerDataException(
                             "log entry has the unknown type " + type);

@@ -242,7 +242,8 @@ final class ConsumerLeader {
             turn.reply(
                     new ConsumerOutcome.LimitExceeded("ranges", ConsumerLimits.MAX_SETTLE_RANGES));
         } else {
-            new Settler(turn, group, leader(input.group()), input.member()).settle(input.items());
+            new Settler(turn, group, leader(input.group()), input.member())
+                    .settle(input.items(), input.laterWithinMs());
         }
     }
 

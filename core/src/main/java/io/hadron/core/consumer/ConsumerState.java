@@ -71,7 +71,7 @@ final class ConsumerState {
             case Settled e -> {
                 saw(e.atMs());
                 GroupState group = require(e.group());
-                e.items().forEach(group::settled);
+                e.items().forEach(item -> group.settled(item, e.atMs()));
             }
             case Returned e -> {
                 saw(e.atMs());
@@ -101,6 +101,7 @@ final class ConsumerState {
             case ConsumerEntry.LettersRenewed e ->
                     require(e.group()).letters().renew(e.generation());
             case ConsumerEntry.TombstonesPassed e -> Tombstones.apply(require(e.group()), e);
+            case ConsumerEntry.Unmatched e -> require(e.group()).unmatched(e);
             case ConsumerEntry.Locked e -> require(e.group()).locked(e);
             case ConsumerEntry.Unlocked e -> {
                 saw(e.atMs());

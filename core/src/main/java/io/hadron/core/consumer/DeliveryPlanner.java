@@ -32,9 +32,33 @@ final class DeliveryPlanner {
             long readable = request.limit().readableFrom(group.id());
             due = due.first() < readable ? due.minus(due.below(readable)) : due;
         }
+        if (leader.suspects.bound() > 0 && !group.settings().strictOrder() && !due.isEmpty()) {
+            long wide = most + leader.suspects.bound();
+            OffsetRanges all =
+                    group.waiting()
+                            .due(request.nowMs(), wide, (int) Math.min(wide, Integer.MAX_VALUE));
+            all = all.minus(all.below(due.first()));
+            OffsetRanges suspects = leader.suspects.among(all);
+            long free = suspects.isEmpty() ? -1 : leader.suspects.freeMember(group, leader);
+            if (free >= 0) {
+                return open(
+                        leader,
+                        new DeliveryPlan(
+                                group.id(),
+                                free,
+                                request.id(),
+                                false,
+                                OffsetRanges.single(suspects.first())));
+            }
+            due = all.minus(suspects).lowest(most, ConsumerLimits.MAX_DELIVERY_RANGES);
+        }
         if (!due.isEmpty()) {
             OffsetRanges chosen =
-                    retriesAlone(group, Promotions.avoid(group, leader, due, request.nowMs()));
+                    retriesAlone(
+                            group,
+                            leader.suspects.bound() > 0
+                                    ? due
+                                    : Promotions.avoid(group, leader, due, request.nowMs()));
             OffsetRanges wider = new RunPlanner(group, leader, member).widen(chosen, most);
             return open(leader, new DeliveryPlan(group.id(), member, request.id(), false, wider));
         }

@@ -57,6 +57,15 @@ final class GroupAudit {
                 .delayed()
                 .visit((from, to, attempts, dueMs) -> claim(from, to, firstOffset));
         checkLanes();
+        group.heldBack()
+                .postponed()
+                .visit((from, to, _, _) -> {
+                    Map.Entry<Long, Long> range = seen.floorEntry(from);
+                    Invariant.check(
+                            range != null && range.getValue() > from,
+                            "finished offset %d is postponed",
+                            from);
+                });
         for (LockTable.Lock lock : group.locks().all()) {
             Invariant.check(
                     group.inFlight().require(lock.number()).holds(lock.offsets()),

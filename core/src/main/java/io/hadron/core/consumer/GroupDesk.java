@@ -73,6 +73,9 @@ final class GroupDesk {
         ConsumerOutcome credit = checkCredit(input.credit());
         if (credit == null) {
             leader.join(input.member(), input.credit(), input.reports(), input.takesRuns());
+            if (input.isolates()) {
+                leader.suspects.isolateAt(input.member());
+            }
         }
         return credit == null ? ConsumerOutcome.DONE : credit;
     }
@@ -103,7 +106,8 @@ final class GroupDesk {
             return refusal;
         }
         leader(input.group()).leave(input.member());
-        TakeBack.fromMember(turn, group(turn, input.group()), input.member());
+        TakeBack.fromMember(
+                turn, group(turn, input.group()), leader(input.group()), input.member());
         return ConsumerOutcome.DONE;
     }
 
@@ -119,6 +123,7 @@ final class GroupDesk {
         Seeking.move(turn, group, input);
         leader(group.id()).takeBackFrom(Long.MAX_VALUE);
         leader(group.id()).wakeAll();
+        leader(group.id()).suspects.clear();
         leader(group.id()).openPlan(null);
         turn.effect(new ConsumerEffect.EpochStarted(group.id(), group.epoch(), group.head()));
         return ConsumerOutcome.DONE;

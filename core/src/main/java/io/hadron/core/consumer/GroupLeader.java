@@ -34,6 +34,8 @@ final class GroupLeader {
         }
     }
 
+    final SuspectMessages suspects = new SuspectMessages();
+
     private final LinkedHashMap<Long, ConnectedMember> byId = new LinkedHashMap<>();
     private final ArrayList<ConnectedMember> circle = new ArrayList<>();
     private int turn;
@@ -151,6 +153,7 @@ final class GroupLeader {
     }
 
     void leave(long id) {
+        suspects.left(id);
         ConnectedMember member = byId.remove(id);
         if (member != null) {
             totalCredit -= member.idle ? 0 : member.credit;
@@ -191,6 +194,12 @@ final class GroupLeader {
     int creditOf(long id) {
         ConnectedMember member = byId.get(id);
         return member == null ? 0 : member.credit;
+    }
+
+    /** Tells whether a member may get a delivery now. */
+    boolean isReady(long id) {
+        ConnectedMember member = byId.get(id);
+        return member != null && member.credit > 0 && !member.idle;
     }
 
     boolean hasCredit() {

@@ -30,7 +30,8 @@ public final class GroupReport {
         HeldBack held = group.heldBack();
         return (long) MESSAGE_BYTES * held.lanes().size()
                 + group.waiting().heapBytes()
-                + held.delayed().heapBytes();
+                + held.delayed().heapBytes()
+                + held.postponed().heapBytes();
     }
 
     /**
@@ -154,6 +155,14 @@ public final class GroupReport {
         return group.epoch();
     }
 
+    /** Tells whether a handler has postponed an unfinished message. */
+    public boolean isPostponed(long offset) {
+        return !group.heldBack()
+                .postponed()
+                .select(OffsetRanges.single(offset), _ -> true)
+                .isEmpty();
+    }
+
     /** True if the group knows the message as delayed. */
     public boolean isDelayed(long offset) {
         return group.heldBack().isDelayed(offset);
@@ -174,7 +183,7 @@ public final class GroupReport {
         return group.heldBack().lanes().blocked(limit);
     }
 
-    private long oldestOutstanding() {
+    long oldestOutstanding() {
         long[] oldest = {group.waiting().isEmpty() ? group.head() : group.waiting().first()};
         group.inFlight().forEach(d -> oldest[0] = Math.min(oldest[0], d.firstLive()));
         for (DeadLetterRun run : group.letters().runs()) {

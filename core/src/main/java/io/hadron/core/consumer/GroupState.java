@@ -201,8 +201,11 @@ final class GroupState {
     }
 
     /** Applies one item of a {@link ConsumerEntry.Settled} entry. */
-    void settled(ConsumerEntry.SettledItem item) {
+    void settled(ConsumerEntry.SettledItem item, long atMs) {
         inFlight.settled(item, settings);
+        if (item.kind() == ConsumerEntry.SettledKind.POSTPONED) {
+            heldBack.postpone(item.ranges(), atMs);
+        }
     }
 
     /** Applies one item of a {@link ConsumerEntry.Returned} entry. */
@@ -332,6 +335,16 @@ final class GroupState {
         }
         tally.add(Count.NO_RECORD, entry.headAfter() - head - entry.records().size());
         head = entry.headAfter();
+    }
+
+    void unmatched(ConsumerEntry.Unmatched entry) {
+        OffsetRanges ranges = entry.waiting();
+        for (int i = 0; i < ranges.size(); i++) {
+            waiting.remove(ranges.from(i), ranges.to(i));
+        }
+        heldBack.leave(ranges);
+        tally.add(Count.NO_RECORD, -entry.passed());
+        tally.add(Count.UNMATCHED, ranges.count() + entry.passed());
     }
 
     void locked(ConsumerEntry.Locked entry) {

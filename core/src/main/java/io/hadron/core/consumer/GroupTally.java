@@ -25,7 +25,9 @@ final class GroupTally {
         /** An offset: see {@code ConsumerEntry.TombstonesPassed}. 0 until the first such entry. */
         TOMBSTONES_TO(11),
         /** Since the last seek. */
-        MISSED_TOMBSTONES(12);
+        MISSED_TOMBSTONES(12),
+        POSTPONED(13),
+        UNMATCHED(14);
 
         private final int place;
 
@@ -50,10 +52,15 @@ final class GroupTally {
         values[what.place] = value;
     }
 
-    /** Leaves out unused counters of feature level 14, which older builds would refuse. */
+    /** Leaves out unused counters of feature levels 14 and 19, which older builds would refuse. */
     long[] values() {
         return Arrays.copyOf(
-                values, get(Count.TOMBSTONES_TO) == 0 ? Count.TOMBSTONES_TO.place : SIZE);
+                values,
+                get(Count.POSTPONED) + get(Count.UNMATCHED) > 0
+                        ? SIZE
+                        : get(Count.TOMBSTONES_TO) > 0
+                                ? Count.POSTPONED.place
+                                : Count.TOMBSTONES_TO.place);
     }
 
     void restore(int index, long value) {
@@ -72,6 +79,8 @@ final class GroupTally {
                 get(Count.TRIMMED),
                 get(Count.NO_RECORD),
                 get(Count.DEAD_LETTERED),
-                get(Count.DEAD_LETTER_DROPPED));
+                get(Count.DEAD_LETTER_DROPPED),
+                get(Count.POSTPONED),
+                get(Count.UNMATCHED));
     }
 }

@@ -154,9 +154,23 @@ final class HandOut {
                         && !leader.takesRuns(plan.member())
                         && !group.settings().strictOrder()
                         && !Promotions.anyUncommitted(group, leader, plan.ranges());
+        boolean suspect =
+                !plan.fresh()
+                        && delivery.total() == 1
+                        && leader.suspects.has(delivery.first())
+                        && leader.suspects.isolates(plan.member());
+        if (suspect) {
+            leader.suspects.delivered(plan.member(), number);
+        }
         turn.effect(
                 new ConsumerEffect.Deliver(
-                        group.id(), plan.member(), token, ranges, buffered && again, early));
+                        group.id(),
+                        plan.member(),
+                        token,
+                        ranges,
+                        buffered && again,
+                        early,
+                        suspect));
     }
 
     /** Whether no record of the plan was handed out before. */

@@ -22,6 +22,12 @@ final class HeldBack {
     /** Delayed messages that were cancelled before the head reached them. */
     private final TreeSet<Long> cancelled = new TreeSet<>();
 
+    /**
+     * The unfinished messages that a handler has postponed, with the second in which it first did.
+     * They are also waiting or in flight.
+     */
+    private final WaitingRuns postponed = new WaitingRuns();
+
     HeldBack(WaitingRuns waiting) {
         this.waiting = waiting;
     }
@@ -32,6 +38,18 @@ final class HeldBack {
 
     WaitingRuns delayed() {
         return delayed;
+    }
+
+    WaitingRuns postponed() {
+        return postponed;
+    }
+
+    void postpone(OffsetRanges ranges, long atMs) {
+        OffsetRanges first = ranges.minus(postponed.select(ranges, _ -> true));
+        for (int i = 0; i < first.size(); i++) {
+            // Whole seconds let neighbours share a run.
+            postponed.add(first.from(i), first.to(i), 0, Math.ceilDiv(atMs, 1_000) * 1_000);
+        }
     }
 
     NavigableSet<Long> cancelled() {
@@ -149,6 +167,9 @@ final class HeldBack {
     }
 
     void leave(long from, long to) {
+        if (!postponed.isEmpty()) {
+            postponed.removeAny(from, to);
+        }
         lanes.leave(from, to, first -> releaseBehind(OffsetRanges.single(first)));
     }
 
@@ -173,6 +194,7 @@ final class HeldBack {
     void clear() {
         lanes.clear();
         delayed.clear();
+        postponed.clear();
         cancelled.clear();
     }
 }

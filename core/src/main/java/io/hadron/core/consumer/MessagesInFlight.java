@@ -76,6 +76,20 @@ final class MessagesInFlight {
                     heldBack.cameBack(ranges);
                 }
             }
+            case POSTPONED -> {
+                // The message keeps its key, whatever follows a failure.
+                tally.add(Count.POSTPONED, ranges.count());
+                for (int i = 0; i < ranges.size(); i++) {
+                    delivery.visitLive(
+                            ranges.from(i),
+                            ranges.to(i),
+                            (from, to, attempts, none) ->
+                                    waiting.add(from, to, attempts - 1, item.notBeforeMs()));
+                }
+                heldBack.cameBack(ranges);
+                leave(delivery, ranges);
+                return;
+            }
             case TAKEN -> throw new IllegalStateException("handled above");
         }
         leave(delivery, ranges);

@@ -32,16 +32,9 @@ final class Promotions {
                 group.waiting()
                         .due(nowMs, due.count() + LOOKAHEAD, ConsumerLimits.MAX_DELIVERY_RANGES);
         OffsetRanges others = wider.minus(uncommitted(group, leader, wider));
-        OffsetRanges.Builder chosen = OffsetRanges.builder();
-        for (int i = 0;
-                i < Math.min(others.size(), ConsumerLimits.MAX_DELIVERY_RANGES)
-                        && chosen.count() < due.count();
-                i++) {
-            chosen.add(
-                    others.from(i),
-                    Math.min(others.to(i), others.from(i) + due.count() - chosen.count()));
-        }
-        return chosen.isEmpty() ? due : chosen.build();
+        return others.isEmpty()
+                ? due
+                : others.lowest(due.count(), ConsumerLimits.MAX_DELIVERY_RANGES);
     }
 
     /** Asks the driver to report the commit of the promotions so far. */

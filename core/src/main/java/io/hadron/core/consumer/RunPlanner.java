@@ -91,7 +91,8 @@ record RunPlanner(GroupState group, GroupLeader leader, long member) {
 
     /** A message comes alone after a nack, so that a failing key fills no member's window. */
     private boolean hasFailed(long offset) {
-        return waits(offset, time -> time > WaitingRuns.UNPARKED && time < WaitingRuns.BEHIND);
+        return leader.suspects.has(offset)
+                || waits(offset, time -> time > WaitingRuns.UNPARKED && time < WaitingRuns.BEHIND);
     }
 
     private boolean waits(long offset, LongPredicate time) {

@@ -36,7 +36,7 @@ final class Screening {
     static boolean screen(
             Turn turn, GroupState group, DeliveryPlan plan, ScreenedBatches read, long wallMs) {
         if (!plan.fresh()) {
-            return screenWaiting(turn, group, read, wallMs);
+            return dropUnmatched(turn, group, read) || screenWaiting(turn, group, read, wallMs);
         }
         // Retention may have moved the head since the plan was made.
         if (plan.ranges().first() == group.head() && read.end() > group.head()) {
@@ -69,7 +69,34 @@ final class Screening {
                     turn,
                     new ConsumerEntry.Screened(
                             group.id(), turn.nowMs(), end, read.undecided(), passed));
+            long unmatched = read.unmatched().below(end).count();
+            if (unmatched > 0) {
+                turn.decide(
+                        new ConsumerEntry.Unmatched(group.id(), OffsetRanges.empty(), unmatched));
+            }
         }
+    }
+
+    /** A message that a member has had stays, even if the group's types have changed since. */
+    private static boolean dropUnmatched(Turn turn, GroupState group, ScreenedBatches read) {
+        OffsetRanges.Builder unread = OffsetRanges.builder();
+        for (int i = 0; i < read.unmatched().size(); i++) {
+            group.waiting()
+                    .visit(
+                            read.unmatched().from(i),
+                            read.unmatched().to(i),
+                            (from, to, attempts, time) -> {
+                                if (attempts == 0 && !HeldBack.wasHandedOut(time)) {
+                                    unread.add(from, to);
+                                }
+                            });
+        }
+        OffsetRanges dropped = unread.build();
+        dropped = dropped.minus(group.heldBack().postponed().select(dropped, _ -> true));
+        if (!dropped.isEmpty()) {
+            turn.decide(new ConsumerEntry.Unmatched(group.id(), dropped, 0));
+        }
+        return !dropped.isEmpty();
     }
 
     private static boolean screenWaiting(

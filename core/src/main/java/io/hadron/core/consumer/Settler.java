@@ -5,11 +5,13 @@ import io.hadron.core.consumer.model.ConsumerEffect;
 import io.hadron.core.consumer.model.ConsumerEntry.Settled;
 import io.hadron.core.consumer.model.ConsumerEntry.SettledItem;
 import io.hadron.core.consumer.model.ConsumerEntry.SettledKind;
+import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.DeadLetterOrigin;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.consumer.model.SettleItemResult;
+import io.hadron.core.model.Postponement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ final class Settler {
     private final GroupState group;
     private final GroupLeader leader;
     private final long member;
+    private long laterWithinMs;
     private final List<SettledItem> settled = new ArrayList<>();
     private final List<SettleItem> returned = new ArrayList<>(0);
     private final List<GivenUp> givenUp = new ArrayList<>();
@@ -39,7 +42,8 @@ final class Settler {
         this.member = member;
     }
 
-    void settle(List<SettleItem> items) {
+    void settle(List<SettleItem> items, long withinMs) {
+        laterWithinMs = withinMs;
         List<SettleItemResult> results = new ArrayList<>(items.size());
         for (SettleItem item : items) {
             results.add(settle(item));
@@ -154,9 +158,16 @@ final class Settler {
                 && item.kind() != SettleItem.SettleAction.RETURN) {
             take(delivery, ranges);
         }
+        if (!item.kind().keeps()
+                && item.kind() != SettleItem.SettleAction.LOST
+                && item.kind() != SettleItem.SettleAction.RETURN) {
+            leader.suspects.acquit(ranges);
+        }
         switch (item.kind()) {
             case ACK -> settled(new SettledItem(delivery.number(), SettledKind.ACKED, ranges, 0));
             case NACK, SPARE -> nack(item, delivery, ranges);
+            case LATER -> postpone(item, delivery, ranges);
+            case LOST -> lose(item, delivery, ranges);
             case RETURN -> returned.add(item);
             case REJECT -> reject(item, delivery, ranges);
             case EXTEND -> extend(item, delivery, ranges);
@@ -185,7 +196,7 @@ final class Settler {
     }
 
     private void settled(SettledItem item) {
-        group.settled(item);
+        group.settled(item, turn.nowMs());
         settled.add(item);
     }
 
@@ -222,6 +233,63 @@ final class Settler {
         }
         if (!exhausted.isEmpty()) {
             givenUp.add(new GivenUp(DeadLetterOrigin.Cause.EXHAUSTED, item.reason(), exhausted));
+        }
+    }
+
+    private void postpone(SettleItem item, Delivery delivery, OffsetRanges ranges) {
+        long delayMs =
+                Math.min(
+                        SettleItem.MAX_DELAY_MS,
+                        Postponement.delayMs(item.delayMs(), turn.nowMs() + 31 * ranges.first()));
+        boolean supported = laterWithinMs != ConsumerInput.Settle.NO_LATER;
+        OffsetRanges overdue =
+                supported
+                        ? group.heldBack()
+                                .postponed()
+                                .select(ranges, sinceMs -> turn.nowMs() - sinceMs >= laterWithinMs)
+                        : ranges;
+        if (overdue.count() < ranges.count()) {
+            settled(
+                    new SettledItem(
+                            delivery.number(),
+                            SettledKind.POSTPONED,
+                            ranges.minus(overdue),
+                            turn.nowMs() + delayMs));
+        }
+        String reason =
+                supported
+                        ? Postponement.overdue("laterWithin", item.reason())
+                        : Postponement.unsupported(item.reason());
+        nack(
+                new SettleItem(
+                        item.token(),
+                        SettleItem.SettleAction.NACK,
+                        overdue,
+                        delayMs,
+                        reason.substring(
+                                0, Math.min(reason.length(), SettleItem.MAX_REASON_LENGTH))),
+                delivery,
+                overdue);
+    }
+
+    /** A neighbour may have killed the worker, so a first failure gives up only a suspect. */
+    private void lose(SettleItem item, Delivery delivery, OffsetRanges ranges) {
+        leader.suspects.forgetFinished(group);
+        for (AttemptRange range : live(delivery, ranges)) {
+            OffsetRanges part = OffsetRanges.of(range.from(), range.to());
+            boolean spared =
+                    !group.settings().exhausted(range.attempt())
+                            && leader.suspects.among(part).isEmpty();
+            leader.suspects.lost(group, range.from(), range.to(), range.attempt());
+            nack(
+                    new SettleItem(
+                            item.token(),
+                            spared ? SettleItem.SettleAction.SPARE : SettleItem.SettleAction.NACK,
+                            part,
+                            item.delayMs(),
+                            item.reason()),
+                    delivery,
+                    part);
         }
     }
 

@@ -34,6 +34,9 @@ final class SnapshotCodec {
     /** Version 4: adds ordering, lanes and delayed messages. Written only while a group has any. */
     private static final int SOME_HELD_BACK = 4;
 
+    /** Version 5: adds the times of postponed messages. Written only while a group has any. */
+    private static final int SOME_POSTPONED = 5;
+
     private SnapshotCodec() {}
 
     static byte[] encode(ConsumerState state, Runnable onChunk) {
@@ -53,6 +56,9 @@ final class SnapshotCodec {
     }
 
     private static int lowestVersion(GroupState group) {
+        if (!group.heldBack().postponed().isEmpty()) {
+            return SOME_POSTPONED;
+        }
         if (group.settings().byKey() != null || !group.heldBack().isEmpty()) {
             return SOME_HELD_BACK;
         }
@@ -86,7 +92,7 @@ final class SnapshotCodec {
 
     private static ConsumerState read(ByteReader in) {
         int version = in.readByte();
-        if (version < ALL_COUNTED || version > SOME_HELD_BACK) {
+        if (version < ALL_COUNTED || version > SOME_POSTPONED) {
             throw new MalformedConsumerDataException("snapshot has an unknown version");
         }
         ConsumerState state = new ConsumerState();
@@ -102,7 +108,7 @@ final class SnapshotCodec {
     private static void write(GroupState group, int version, ByteWriter out) {
         out.writeNumber(group.id().value());
         out.writeNumber(group.revision());
-        GroupSettingsCodec.write(group.settings(), version == SOME_HELD_BACK, out);
+        GroupSettingsCodec.write(group.settings(), version >= SOME_HELD_BACK, out);
         out.writeNumber(group.head());
         out.writeNumber(group.epoch());
         out.writeFlag(group.paused());
@@ -123,9 +129,12 @@ final class SnapshotCodec {
                 FieldCodec.writeRanges(out, lock.offsets());
             }
         }
-        if (version == SOME_HELD_BACK) {
+        if (version >= SOME_HELD_BACK) {
             writeWaiting(group.heldBack().delayed(), version, out);
             HeldBackCodec.write(group.heldBack(), out);
+        }
+        if (version >= SOME_POSTPONED) {
+            writeWaiting(group.heldBack().postponed(), version, out);
         }
     }
 
@@ -134,7 +143,7 @@ final class SnapshotCodec {
                 new GroupState(
                         in.readObject(),
                         in.readNumber(),
-                        GroupSettingsCodec.read(in, version == SOME_HELD_BACK),
+                        GroupSettingsCodec.read(in, version >= SOME_HELD_BACK),
                         in.readNumber());
         group.restore(in.readNumber(), in.readFlag(), in.readNumber());
         int counts = in.readCount(1);
@@ -157,9 +166,12 @@ final class SnapshotCodec {
                             in.readNumber(),
                             FieldCodec.readRanges(in)));
         }
-        if (version == SOME_HELD_BACK) {
+        if (version >= SOME_HELD_BACK) {
             readWaiting(group.heldBack().delayed(), version, in);
             HeldBackCodec.read(group.heldBack(), in);
+        }
+        if (version >= SOME_POSTPONED) {
+            readWaiting(group.heldBack().postponed(), version, in);
         }
         return group;
     }

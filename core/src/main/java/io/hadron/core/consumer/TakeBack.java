@@ -14,7 +14,8 @@ final class TakeBack {
     private TakeBack() {}
 
     /** Takes all messages back from a member that has left. They are due for redelivery. */
-    static void fromMember(Turn turn, GroupState group, long member) {
+    static void fromMember(Turn turn, GroupState group, GroupLeader leader, long member) {
+        leader.suspects.forgetFinished(group);
         List<ReturnedItem> items = new ArrayList<>();
         List<AttemptRange> exhausted = new ArrayList<>();
         RunVisitor collector = DeadLetters.collector(group, exhausted);
@@ -26,6 +27,11 @@ final class TakeBack {
                                 group.locks().unlocked(MessagesInFlight.liveRanges(delivery));
                         items.add(item(delivery, held));
                         visitAttempted(delivery, held, collector);
+                        visitAttempted(
+                                delivery,
+                                held,
+                                (from, to, attempts, _) ->
+                                        leader.suspects.lost(group, from, to, attempts));
                     }
                 });
         decide(turn, group, ReturnCause.MEMBER_GONE, items, exhausted);

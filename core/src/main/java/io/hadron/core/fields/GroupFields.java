@@ -1,7 +1,9 @@
 package io.hadron.core.fields;
 
+import static io.hadron.core.fields.ValueType.DURATION;
 import static io.hadron.core.fields.ValueType.POSITION;
 import static io.hadron.core.fields.ValueType.STREAM_NAME;
+import static io.hadron.core.fields.ValueType.TYPE_PATTERN;
 import static io.hadron.core.fields.ValueType.duration;
 import static io.hadron.core.fields.ValueType.number;
 import static io.hadron.core.fields.ValueType.oneOf;
@@ -15,8 +17,10 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.Postponement;
 import io.hadron.core.model.StartPosition;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The definition of a Group. */
@@ -33,6 +37,11 @@ public final class GroupFields {
             SPEC.flag("mirror", GroupSpec::mirror)
                     .lastInPlans()
                     .doc("Follows the group of this name at the source of a mirror.");
+    public static final Field.Values<String> TYPES =
+            SPEC.values("types", TYPE_PATTERN, GroupSpec::types)
+                    .since(FeatureLevel.HANDLERS, "types")
+                    .doc("The event types to deliver, as patterns. By default all records.");
+
     public static final Field<Ordering> ORDERING =
             SPEC.defaulted("ordering", ORDERINGS, GroupSpec::ordering, Ordering.NONE)
                     .since(FeatureLevel.IDS_KEYS_DELAYS, "ordering: key")
@@ -61,6 +70,17 @@ public final class GroupFields {
                     .doc("Attempts before a message goes to the dead-letter stream, if any.");
     private static final BackoffFields BACKOFF =
             BackoffFields.in(SPEC, spec -> spec.delivery().backoff());
+    public static final Field<Duration> LATER_WITHIN =
+            SPEC.defaulted(
+                            "laterWithin",
+                            DURATION.checked(Postponement::checkWithin),
+                            GroupSpec::laterWithin,
+                            Postponement.DEFAULT_WITHIN)
+                    .onlyIf(GroupSpec::hasOwnLaterWithin)
+                    .since(FeatureLevel.HANDLERS, "laterWithin")
+                    .doc(
+                            "After this time from a message's first later, later counts as a failed attempt.");
+
     public static final Field<Duration> ACK_TIMEOUT =
             SPEC.optional(
                             "ackTimeout",
@@ -103,6 +123,11 @@ public final class GroupFields {
         StartPosition start = spec.get(START);
         OpenTransactions open = spec.get(OPEN_TRANSACTIONS);
         boolean mirror = spec.get(MIRROR);
+        List<String> types = spec.get(TYPES);
+        if (spec.isEmptyList(TYPES)) {
+            spec.problem(TYPES, "is empty", "name a type, or remove 'types' to get all records");
+        }
+        Duration laterWithin = spec.get(LATER_WITHIN);
         return stream.flatMap(name ->
                 spec.valid(
                         DEAD_LETTER,
@@ -115,7 +140,9 @@ public final class GroupFields {
                                         start,
                                         open,
                                         onFailure,
-                                        mirror)));
+                                        mirror,
+                                        types,
+                                        laterWithin)));
     }
 
     private static OnFailure onFailure(FieldSource spec, Ordering ordering) {

@@ -8,8 +8,10 @@ import static io.hadron.core.fields.ValueType.number;
 import static io.hadron.core.fields.ValueType.text;
 
 import io.hadron.core.model.Backoff;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.Postponement;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StageSpec.Await;
@@ -112,6 +114,17 @@ public final class StageFields {
             RETRY.choice("onUnknown", "park", "fail", StageSpec::parksUnknown)
                     .doc("What happens if the last attempt ends without a known outcome.");
 
+    public static final Field<Duration> WITHIN =
+            RETRY.defaulted(
+                            "within",
+                            DURATION.checked(Postponement::checkWithin),
+                            StageSpec::within,
+                            Postponement.DEFAULT_WITHIN)
+                    .onlyIf(StageSpec::hasOwnWithin)
+                    .since(FeatureLevel.HANDLERS, "retry.within")
+                    .doc(
+                            "After this time from the stage's begin, later counts as a failed attempt.");
+
     private StageFields() {}
 
     static Optional<StageSpec> read(FieldSource fields, NamespaceName namespace) {
@@ -125,6 +138,7 @@ public final class StageFields {
         int attempts = retry.get(MAX_ATTEMPTS);
         Backoff backoff = BACKOFF.read(retry);
         boolean parksUnknown = retry.get(ON_UNKNOWN);
+        Duration within = retry.get(WITHIN);
         retry.finish();
         Await await = await(fields).orElse(null);
         Dependency each = fields.find(EACH).orElse(null);
@@ -148,7 +162,8 @@ public final class StageFields {
                         each,
                         onFailure,
                         uses,
-                        parksUnknown));
+                        parksUnknown,
+                        within));
     }
 
     private static Dependency list(String text) {

@@ -58,6 +58,9 @@ import java.util.List;
  *   <tr><td>19</td><td>stores of format 4, with seals; unsure replicas in the metadata</td></tr>
  *   <tr><td>19</td><td>metadata: the tier's token, the tags and gaps of streams, mirrors that have
  *       changed their source</td></tr>
+ *   <tr><td>19</td><td>pipelines: specifications of version 4, entries from 83 on, snapshots of
+ *       version 8; groups: types and laterWithin in the metadata, consumer entry 26, settlement 21,
+ *       snapshots of version 5</td></tr>
  *
  * </table>
  */
@@ -124,6 +127,11 @@ public final class FeatureLevel {
     /** The first level with sealed journals, an owner of the tier, and accepted losses of packs. */
     public static final int EVIDENCE = 19;
 
+    /**
+     * The first level with postponed work, parked results, and groups that take only some records.
+     */
+    public static final int HANDLERS = 19;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -146,7 +154,7 @@ public final class FeatureLevel {
                     "writes go through one journal, waiting instances rest on disk, and idle partitions do not slow a restart",
                     "new topics have offsets from 0 without gaps, links can copy from Kafka, and Kafka clients can sign in with SCRAM",
                     "streams can move their old records to S3 or a shared directory",
-                    "a damaged last write is told from a crash, and a copy of the cluster cannot harm its tier");
+                    "a damaged last write is told from a crash, a copy of the cluster cannot harm its tier, handlers can postpone work, and groups can choose types");
 
     private FeatureLevel() {}
 

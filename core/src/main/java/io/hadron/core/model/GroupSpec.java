@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param start position at which a new group begins; ignored for an existing group
  * @param onFailure only used with ordering by key
  * @param mirror whether the group follows the progress of its namesake at the mirror's source
+ * @param types patterns of the event types that the group takes; empty = all records
+ * @param laterWithin how long a message may be postponed without an attempt
  */
 public record GroupSpec(
         ObjectName stream,
@@ -24,14 +26,41 @@ public record GroupSpec(
         StartPosition start,
         OpenTransactions openTransactions,
         OnFailure onFailure,
-        boolean mirror)
+        boolean mirror,
+        List<String> types,
+        Duration laterWithin)
         implements Spec {
     public GroupSpec {
+        types = List.copyOf(types);
+        laterWithin = Postponement.checkWithin(laterWithin);
         if (stream.equals(deadLetter)) {
             throw new IllegalArgumentException(
                     "deadLetter names the group's own stream: the group would consume its own dead"
                             + " letters without end");
         }
+    }
+
+    /** A group that takes all records, with the default for {@code laterWithin}. */
+    public GroupSpec(
+            ObjectName stream,
+            Ordering ordering,
+            DeliveryPolicy delivery,
+            @Nullable ObjectName deadLetter,
+            StartPosition start,
+            OpenTransactions openTransactions,
+            OnFailure onFailure,
+            boolean mirror) {
+        this(
+                stream,
+                ordering,
+                delivery,
+                deadLetter,
+                start,
+                openTransactions,
+                onFailure,
+                mirror,
+                List.of(),
+                Postponement.DEFAULT_WITHIN);
     }
 
     /** A local group. */
@@ -77,10 +106,33 @@ public record GroupSpec(
                 start,
                 openTransactions,
                 onFailure,
-                follows);
+                follows,
+                types,
+                laterWithin);
     }
 
-    /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
+    public GroupSpec withTypes(List<String> patterns) {
+        return new GroupSpec(
+                stream,
+                ordering,
+                delivery,
+                deadLetter,
+                start,
+                openTransactions,
+                onFailure,
+                mirror,
+                patterns,
+                laterWithin);
+    }
+
+    public boolean hasOwnLaterWithin() {
+        return !laterWithin.equals(Postponement.DEFAULT_WITHIN);
+    }
+
+    /**
+     * Leaves out newer fields with their defaults, so that older builds compute the same
+     * fingerprint.
+     */
     @Override
     public String fingerprint() {
         return ", spec=GroupSpec[stream=%s, ordering=%s, delivery=%s, deadLetter=%s, start=%s, openTransactions=%s, onFailure=%s"
@@ -92,6 +144,8 @@ public record GroupSpec(
                                 start,
                                 openTransactions,
                                 onFailure)
+                + (types.isEmpty() ? "" : ", types=" + types)
+                + (hasOwnLaterWithin() ? ", laterWithin=" + laterWithin : "")
                 + (mirror ? ", mirror]" : "]");
     }
 

@@ -164,7 +164,12 @@ public record PipelineSpec(
         return ", spec=PipelineSpec[input=%s, triggers=%s, maxParallel=%s, ordering=%s, start=%s"
                         .formatted(input, triggers, maxParallel, ordering, start)
                 + ", history=%s, deadLetter=%s, stages=%s, unique=%s, events=%s]"
-                        .formatted(history, deadLetter, stages, unique, events)
+                        .formatted(
+                                history,
+                                deadLetter,
+                                stages.stream().map(StageSpec::fingerprint).toList(),
+                                unique,
+                                events)
                 + (mirror ? ", mirror" : "");
     }
 }

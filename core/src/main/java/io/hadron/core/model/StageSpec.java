@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param uses outputs that this stage gets if they exist; it waits for their stages as for {@code
  *     after}
  * @param parksUnknown the stage is parked if its last attempt has an unknown outcome
+ * @param within how long after the stage's begin a handler may postpone it without an attempt
  */
 public record StageSpec(
         String name,
@@ -35,7 +36,8 @@ public record StageSpec(
         @Nullable Dependency each,
         List<String> onFailure,
         List<Dependency> uses,
-        boolean parksUnknown) {
+        boolean parksUnknown,
+        Duration within) {
     public static final int MAX_OUTPUTS = 16;
     public static final int MAX_DEPENDENCIES = 16;
     public static final int MAX_ATTEMPTS = 1_000_000;
@@ -134,6 +136,53 @@ public record StageSpec(
         uses = List.copyOf(uses);
         Range.check("maxAttempts", maxAttempts, 1, MAX_ATTEMPTS);
         timeout = checkTimeout(timeout);
+        within = Postponement.checkWithin(within);
+    }
+
+    /** Creates a stage with the default for {@code within}. */
+    public StageSpec(
+            String name,
+            List<String> after,
+            List<Dependency> dependencies,
+            List<Output> outputs,
+            Duration timeout,
+            int maxAttempts,
+            Backoff backoff,
+            @Nullable Await await,
+            @Nullable Dependency each,
+            List<String> onFailure,
+            List<Dependency> uses,
+            boolean parksUnknown) {
+        this(
+                name,
+                after,
+                dependencies,
+                outputs,
+                timeout,
+                maxAttempts,
+                backoff,
+                await,
+                each,
+                onFailure,
+                uses,
+                parksUnknown,
+                Postponement.DEFAULT_WITHIN);
+    }
+
+    /** Tells whether the stage needs {@link FeatureLevel#HANDLERS}. */
+    public boolean hasOwnWithin() {
+        return !within.equals(Postponement.DEFAULT_WITHIN);
+    }
+
+    /**
+     * Leaves out the default of {@code within}, so that older builds compute the same fingerprint.
+     */
+    String fingerprint() {
+        return "StageSpec[name=%s, after=%s, dependencies=%s, outputs=%s, timeout=%s, maxAttempts=%s"
+                        .formatted(name, after, dependencies, outputs, timeout, maxAttempts)
+                + ", backoff=%s, await=%s, each=%s, onFailure=%s, uses=%s, parksUnknown=%s"
+                        .formatted(backoff, await, each, onFailure, uses, parksUnknown)
+                + (hasOwnWithin() ? ", within=" + within + "]" : "]");
     }
 
     /** Returns the name of a stage or an output, or throws IllegalArgumentException. */

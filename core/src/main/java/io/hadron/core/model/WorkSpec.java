@@ -2,6 +2,7 @@ package io.hadron.core.model;
 
 import io.hadron.core.model.SpecReference.Use;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -202,6 +203,14 @@ public record WorkSpec(Kind kind, SortedMap<String, String> fields) implements S
 
     public Duration keep() {
         return DurationText.parse(fields.getOrDefault("keep", "7d"));
+    }
+
+    /** The patterns of the event types that a sink gets; empty = all records. */
+    public List<String> inputTypes() {
+        String types = kind == Kind.CONNECTOR ? get("types") : null;
+        return types == null
+                ? List.of()
+                : Arrays.stream(types.split(",", -1)).map(String::strip).toList();
     }
 
     public boolean keyOrdered() {

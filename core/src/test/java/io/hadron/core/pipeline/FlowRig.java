@@ -235,6 +235,7 @@ class FlowRig extends Rig {
                 task.round(),
                 task.attempt(),
                 false,
+                false,
                 task.keyHash(),
                 task.graph(),
                 task.stage(),

@@ -103,8 +103,7 @@ class PipelineFormatTest {
                                                 && kind != PipelineEntry.OutcomeEntry.class
                                                 && kind != PipelineEntry.OfEvents.class
                                                 && kind != PipelineEntry.OfRows.class
-                                                && kind != PipelineEntry.OfCopies.class
-                                                && kind != PipelineEntry.KeysChosen.class
+                                                && kind != PipelineEntry.OfHandlers.class
                                                 && kind != PipelineEntry.Unmatched.class)
                                 .toList());
         assertThat(PipelineLogCodec.entries(bytes("70000000000d01020e07030f0704")))
@@ -112,6 +111,8 @@ class PipelineFormatTest {
                         new PipelineEntry.Upgraded(1, 2),
                         new PipelineEntry.Unmatched(Rig.ID, 3),
                         new PipelineEntry.Forgotten(Rig.ID, 4));
+        assertThat(PipelineLogCodec.entries(bytes("700000000053")))
+                .containsExactly(new PipelineEntry.HandlerRulesBegun());
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.hadron.client.StageBuilder;
 import io.hadron.client.StageHandler;
 import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
+import io.hadron.proto.ErrorCode;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -31,6 +32,8 @@ import org.springframework.context.SmartLifecycle;
 /** Runs the listener and stage methods of all singleton beans while the application runs. */
 final class Listeners implements SmartLifecycle {
     private static final Log LOG = LogFactory.getLog(Listeners.class);
+    private static final long STAGE_RETRY_MS = 2_000;
+    private static final int ROUNDS_PER_WARNING = 30;
 
     private final ConfigurableApplicationContext context;
     private final HadronClient client;
@@ -41,6 +44,10 @@ final class Listeners implements SmartLifecycle {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ThreadLocal<Boolean> inListener = ThreadLocal.withInitial(() -> false);
     private volatile boolean running;
+    private boolean started;
+    private final List<MissingStage> awaited = new ArrayList<>();
+
+    private record MissingStage(IllegalStateException failure, Runnable start) {}
 
     Listeners(ConfigurableApplicationContext context, HadronClient client, ListenerBeans beans) {
         this.context = context;
@@ -52,10 +59,17 @@ final class Listeners implements SmartLifecycle {
     public void start() {
         running = true;
         failures.clear();
+        awaited.clear();
+        started = false;
         // All are checked first, so that an application with an unfit listener takes no message.
         List<Runnable> starts = new ArrayList<>();
         beans.findAll((bean, type) -> starts.addAll(prepare(bean, type)));
         starts.forEach(Runnable::run);
+        if (subscriptions.isEmpty() && !awaited.isEmpty()) {
+            throw awaited.get(0).failure;
+        }
+        awaited.forEach(this::awaitStage);
+        started = true;
         beans.follow((bean, type) -> prepare(bean, type).forEach(Runnable::run));
     }
 
@@ -98,10 +112,43 @@ final class Listeners implements SmartLifecycle {
             try {
                 work(builder, name, handler);
             } catch (HadronException e) {
-                throw new IllegalStateException(
-                        "the @HadronStage " + declared + " cannot start: " + e.getMessage(), e);
+                IllegalStateException failure =
+                        new IllegalStateException(
+                                "the @HadronStage " + declared + " cannot start: " + e.getMessage(),
+                                e);
+                if (e.code() != ErrorCode.UNKNOWN_STAGE || started) {
+                    throw failure;
+                }
+                awaited.add(new MissingStage(failure, () -> work(builder, name, handler)));
             }
         };
+    }
+
+    /** A stage may be in a revision that is not applied yet, or forgotten. Other methods go on. */
+    private void awaitStage(MissingStage stage) {
+        Thread thread =
+                new Thread(
+                        () -> {
+                            for (int round = 0; running; round++) {
+                                if (round % ROUNDS_PER_WARNING == 0) {
+                                    LOG.warn(stage.failure.getMessage() + " Trying again.");
+                                }
+                                try {
+                                    Thread.sleep(STAGE_RETRY_MS);
+                                    if (running) {
+                                        stage.start.run();
+                                    }
+                                    return;
+                                } catch (HadronException e) {
+                                    LOG.debug("The stage is still missing", e);
+                                } catch (InterruptedException e) {
+                                    return;
+                                }
+                            }
+                        },
+                        "hadron-missing-stage");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private void work(StageBuilder builder, String name, StageHandler handler) {

@@ -147,7 +147,10 @@ final class StageResults {
         return type == String.class ? "text/plain; charset=utf-8" : "application/json";
     }
 
-    /** Throws if no result of the method could complete the task. */
+    /**
+     * Throws if no result of the method could complete the task. The node decides on further
+     * outputs.
+     */
     void check(StageTask task) {
         if (returnsOutcome) {
             return;
@@ -161,9 +164,6 @@ final class StageResults {
                                 + (names.isEmpty()
                                         ? "; return void"
                                         : "; return a record with @StageOutputs"));
-            }
-            if (!part.omissible && !names.contains(part.nameIn(task))) {
-                throw mismatch("returns " + part.name + ", but the outputs are " + names);
             }
         }
         task.declaredOutputs().forEach(output -> check(task, output));

@@ -176,6 +176,12 @@ class StageMethodTest {
         return method(bean, Fit.class, name).handle(task);
     }
 
+    private String postponement(String name, StageTask task) throws Exception {
+        var outcome = (StageOutcome.RetryLater) call(name, task);
+        assertThat(outcome.isLater()).isTrue();
+        return outcome.reason();
+    }
+
     /** Declares outputs of one letter: {@code a?} is optional, and {@code a*} a list. */
     private static SampleTask giving(SampleTask task, String outputs) {
         return task.declaredOutputs(
@@ -247,19 +253,21 @@ class StageMethodTest {
         "item, '', has no 'each'",
         "undo, '', has no 'onFailure'"
     })
-    void aMethodThatDoesNotFitItsStageIsNotCalled(String name, String outputs, String reason) {
-        assertThatThrownBy(() -> call(name, giving(TASK, outputs)))
-                .hasMessageContainingAll("Fit." + name, reason);
+    void aMethodThatDoesNotFitItsStageIsNotCalled(String name, String outputs, String reason)
+            throws Exception {
+        assertThat(postponement(name, giving(TASK, outputs))).contains("Fit." + name, reason);
         assertThat(bean.calls).isEmpty();
     }
 
     @Test
-    void listsAndSingleInputsAreNotConfused() {
-        assertThatThrownBy(() -> call("strict", TASK.inputList("s.one", events("1"))))
-                .hasMessageContaining("s.one as a List");
-        assertThatThrownBy(() ->
-                        call("join", giving(TASK, "a").input("s.list", Event.record(null, "[1]"))))
-                .hasMessageContaining("s.list as a single value");
+    void listsAndSingleInputsAreNotConfused() throws Exception {
+        assertThat(postponement("strict", TASK.inputList("s.one", events("1"))))
+                .contains("s.one as a List");
+        assertThat(
+                        postponement(
+                                "join",
+                                giving(TASK, "a").input("s.list", Event.record(null, "[1]"))))
+                .contains("s.list as a single value");
     }
 
     @Test
@@ -268,7 +276,7 @@ class StageMethodTest {
 
         call("lenient", lacking);
         call("lenient", TASK.input("s.one", Event.record(null, "1")).inputList("s.list", events()));
-        assertThatThrownBy(() -> call("strict", lacking)).hasMessageContaining("as an Optional");
+        assertThat(postponement("strict", lacking)).contains("as an Optional");
         assertThat(bean.calls)
                 .containsExactly(
                         "Optional.empty Optional.empty null", "Optional[1] Optional[[]] 1");
@@ -296,9 +304,9 @@ class StageMethodTest {
     }
 
     @Test
-    void anAccidentalNullChoosesNoBranch() {
-        assertThatThrownBy(() -> call("careless", giving(TASK, "a?")))
-                .hasMessage("Fit.careless returned null for a");
+    void anAccidentalNullChoosesNoBranch() throws Exception {
+        assertThat(call("careless", giving(TASK, "a?")))
+                .isEqualTo(StageOutcome.unusable("Fit.careless returned null for a"));
     }
 
     @Test

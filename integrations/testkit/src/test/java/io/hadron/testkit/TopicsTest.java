@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -148,14 +149,16 @@ class TopicsTest extends LocalTest {
         });
         await().until(() -> !seen.isEmpty());
         pipeline("stages: [{name: a, outputs: [{name: o, stream: out}]}]");
+        AtomicInteger calls = new AtomicInteger();
         work(
                 "a",
-                task ->
+                _ ->
                         StageOutcome.done()
-                                .output("o", text("v").partition(task.attempt() == 1 ? 99 : 0))
-                                .notice("stage", "attempt " + task.attempt()));
-        publish("k", "v");
-        hadron.advance(Duration.ofMinutes(1));
+                                .output(
+                                        "o",
+                                        text("v").partition(calls.incrementAndGet() == 1 ? 99 : 0))
+                                .notice("stage", "attempt " + calls));
+        admin.retry("p", publish("k", "v"));
         await().until(() -> seen.size() > 1);
         assertThat(seen).containsExactly("tx=committed", "stage=attempt 2");
     }

@@ -2,8 +2,10 @@ package io.hadron.operations.group;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.internal.admin.SurveyedGroups;
 import io.hadron.operations.Absent;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +35,19 @@ public record GroupDetails(
         List<GroupPartition> partitions,
         @Absent @Nullable KafkaMembership kafka) {
     public static GroupDetails of(GroupInfo group) {
-        return of(group, GroupFigures.of(group));
+        return of(group, GroupFigures.of(group), _ -> SurveyedGroups.MoreTotals.NONE);
     }
 
-    static GroupDetails of(GroupInfo group, GroupFigures figures) {
+    static GroupDetails of(
+            GroupInfo group,
+            GroupFigures figures,
+            Function<GroupInfo.Partition, SurveyedGroups.MoreTotals> totals) {
         return of(
                 group,
                 figures,
-                group.partitions().stream().map(part -> GroupPartition.of(part, null)).toList(),
+                group.partitions().stream()
+                        .map(part -> GroupPartition.of(part, null, totals.apply(part)))
+                        .toList(),
                 null);
     }
 

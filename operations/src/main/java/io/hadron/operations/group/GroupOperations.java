@@ -85,7 +85,7 @@ public final class GroupOperations {
                         ? call.admin().missedTombstones(name)
                         : 0;
         return report(
-                        GroupDetails.of(group, figures(group, found)),
+                        GroupDetails.of(group, figures(group, found), found::totalsOf),
                         tierNotes(group, found),
                         List.of(group))
                 .withNoteIf(

@@ -1,6 +1,7 @@
 package io.hadron.operations.group;
 
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.internal.admin.SurveyedGroups;
 import io.hadron.operations.Absent;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param deadLettered the running count of messages that were copied to the dead-letter stream
  * @param rejected the running count of messages that a consumer rejected
  * @param skipped the running count of messages that left the stream before they were finished
+ * @param unmatched the running count of records of other types, or redriven for another group
+ * @param postponed the running count of deliveries that a handler answered with later
  * @param epoch grows with each seek
  * @param term the term of the leader that manages the group in this partition
  * @param transactions the ids of up to five transactions that undecided and locked messages wait
@@ -61,6 +64,8 @@ public record GroupPartition(
         long deadLettered,
         long rejected,
         long skipped,
+        long unmatched,
+        long postponed,
         long epoch,
         long term,
         List<String> transactions,
@@ -122,6 +127,11 @@ public record GroupPartition(
     }
 
     static GroupPartition of(GroupInfo.Partition part, @Nullable String stream) {
+        return of(part, stream, SurveyedGroups.MoreTotals.NONE);
+    }
+
+    static GroupPartition of(
+            GroupInfo.Partition part, @Nullable String stream, SurveyedGroups.MoreTotals more) {
         return new GroupPartition(
                 part.index(),
                 part.offsets().head(),
@@ -144,6 +154,8 @@ public record GroupPartition(
                 part.totals().deadLettered(),
                 part.totals().rejected(),
                 part.totals().skipped(),
+                more.unmatched(),
+                more.postponed(),
                 part.epoch(),
                 part.term(),
                 part.counts().transactions(),

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind what happened. INTERRUPTED is an attempt that the broker has ended, and does not
  *     count
  * @param stage empty = the whole instance
- * @param attempt from 1; 0 for a wait; for RERUN, the number of the new run
+ * @param attempt from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the
+ *     number of such answers so far
  * @param tookMs the duration of the attempt
  * @param who the worker, or the operator's client
  * @param text details, such as the reason of a failure
@@ -38,7 +39,10 @@ public record InstanceStep(
                     "REVISED",
                     "INTERRUPTED",
                     "RESOLVED",
-                    "REDRIVEN"
+                    "REDRIVEN",
+                    "POSTPONED",
+                    "DROPPED",
+                    "LATE_RESULT"
                 })
                 String kind,
         String stage,

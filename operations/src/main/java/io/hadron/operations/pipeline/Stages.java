@@ -28,7 +28,15 @@ public final class Stages {
                 && info.timeline().reversed().stream()
                         .filter(step -> step.stage().equals(stage.name()))
                         .map(InstanceInfo.Step::kind)
-                        .filter(kind -> !Set.of("FAILED", "INTERRUPTED", "RESOLVED").contains(kind))
+                        .filter(kind ->
+                                !Set.of(
+                                                "FAILED",
+                                                "INTERRUPTED",
+                                                "RESOLVED",
+                                                "POSTPONED",
+                                                "DROPPED",
+                                                "LATE_RESULT")
+                                        .contains(kind))
                         .limit(1)
                         .anyMatch("PARKED"::equals);
     }

@@ -5,6 +5,7 @@ import io.hadron.operations.Absent;
 import io.hadron.operations.Schema;
 import io.hadron.operations.data.RecordRow;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pipeline the name with its namespace
  * @param instance the id of the instance
- * @param attempt counts from 1
+ * @param revision of the pipeline's document that the instance runs
+ * @param declaredOutputs the outputs that this revision declares for the stage
+ * @param attempt counts from 1; a postponed attempt keeps its number
  * @param idempotencyKey equal in all attempts of the task; pass it to other systems
  * @param root the event that has started the instance
  * @param inputs by name
@@ -25,6 +28,8 @@ public record TaskLine(
         String pipeline,
         String stage,
         String instance,
+        long revision,
+        List<Output> declaredOutputs,
         int attempt,
         String idempotencyKey,
         @JsonUnwrapped Standing standing,
@@ -56,11 +61,22 @@ public record TaskLine(
             boolean uncertain,
             @Absent @Nullable String idempotencyKey) {}
 
+    /**
+     * An output that the stage declares.
+     *
+     * @param name the key in the verdict's outputs
+     * @param optional whether the handler may leave it out
+     * @param many whether it is a list of records
+     */
+    public record Output(String name, boolean optional, boolean many) {}
+
     public TaskLine withDeadline(Instant deadline) {
         return new TaskLine(
                 pipeline,
                 stage,
                 instance,
+                revision,
+                declaredOutputs,
                 attempt,
                 idempotencyKey,
                 new Standing(deadline, standing.cancelling),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Event;
+import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
@@ -39,6 +40,8 @@ public final class TaskLines {
                     "notices",
                     "fail",
                     "retryAfter",
+                    "later",
+                    "unusable",
                     "reject",
                     "reason",
                     "extend",
@@ -93,6 +96,12 @@ public final class TaskLines {
                 task.pipeline(),
                 task.stage(),
                 task.instance(),
+                task.revision(),
+                task.declaredOutputs().stream()
+                        .map(output ->
+                                new TaskLine.Output(
+                                        output.name(), output.optional(), output.many()))
+                        .toList(),
                 task.attempt(),
                 task.idempotencyKey(),
                 standing(task),
@@ -146,16 +155,20 @@ public final class TaskLines {
                                         + String.join(", ", RESULTS));
                     }
                 });
-        for (String name : List.of("fail", "reject", "retryAfter", "extend", "reason")) {
+        for (String name :
+                List.of("fail", "reject", "retryAfter", "later", "unusable", "extend", "reason")) {
             boolean absent = name.equals("reason") ? !node.hasNonNull(name) : !node.has(name);
             if (!absent && !node.path(name).isTextual()) {
                 throw new IllegalArgumentException(
                         name + " must be a string; leave the field out if it does not apply");
             }
         }
-        if (Stream.of("outputs", "retryAfter", "reject", "extend").filter(node::has).count() > 1) {
+        if (Stream.of("outputs", "retryAfter", "later", "unusable", "reject", "extend")
+                        .filter(node::has)
+                        .count()
+                > 1) {
             throw new IllegalArgumentException(
-                    "a line has only one of outputs, retryAfter, reject and extend");
+                    "a line has only one of outputs, retryAfter, later, unusable, reject and extend");
         }
         if (node.has("fail") && node.size() > (node.has("idempotencyKey") ? 2 : 1)) {
             throw new IllegalArgumentException(
@@ -165,9 +178,10 @@ public final class TaskLines {
             throw new IllegalArgumentException("the program's answer names another task");
         }
         if (node.hasNonNull("reason")
-                && Stream.of("outputs", "notices", "retryAfter", "reject", "extend")
+                && Stream.of("outputs", "notices", "retryAfter", "later", "reject", "extend")
                         .noneMatch(node::has)) {
-            throw new IllegalArgumentException("a reason needs retryAfter or reject beside it");
+            throw new IllegalArgumentException(
+                    "a reason needs retryAfter, later or reject beside it");
         }
         if (node.has("answer") && !(node.has("extend") && node.path("answer").isBoolean())) {
             throw new IllegalArgumentException(
@@ -185,6 +199,18 @@ public final class TaskLines {
                     StageOutcome.retryLater(node.path("fail").asText()),
                     node.has("idempotencyKey"));
         }
+        if (node.has("later")) {
+            return new Answer(
+                    StageOutcome.later(
+                            DurationText.parse(node.path("later").asText()),
+                            node.path("reason").asText("")),
+                    node.has("idempotencyKey"));
+        }
+        if (node.has("unusable")) {
+            return new Answer(
+                    StageOutcome.unusable(node.path("unusable").asText()),
+                    node.has("idempotencyKey"));
+        }
         if (node.has("retryAfter")) {
             return new Answer(
                     new StageOutcome.RetryLater(
@@ -192,9 +218,15 @@ public final class TaskLines {
                             node.path("reason").asText("the program asked for a retry")),
                     node.has("idempotencyKey"));
         }
-        return new Answer(
-                node.has("reject") ? StageOutcome.reject(node.path("reject").asText()) : done(node),
-                node.has("idempotencyKey"));
+        if (node.has("reject")) {
+            return new Answer(
+                    StageOutcome.reject(node.path("reject").asText()), node.has("idempotencyKey"));
+        }
+        try {
+            return new Answer(done(node), node.has("idempotencyKey"));
+        } catch (IllegalArgumentException | HadronException e) {
+            throw new UnusableResult(e);
+        }
     }
 
     static String notAnObject(String line) {

@@ -312,7 +312,9 @@ public final class BatchBuilder {
         int next = Varints.put(target, index, count);
         for (int i = 0; i < count; i++) {
             RecordHeader header = headers.get(i);
-            delays |= header.key().equals(ReservedHeaders.DELIVER_AT);
+            delays |=
+                    header.key().equals(ReservedHeaders.DELIVER_AT)
+                            || header.key().equals(RedriveAddress.HEADER);
             next = Varints.put(target, next, Utf8.size(header.key()));
             next = Utf8.put(target, next, header.key());
             next = putBytes(target, next, header.value());

@@ -73,8 +73,8 @@ public final class RecordBatchLayout {
     public static final int CONTROL_FLAG = 0x20;
 
     /**
-     * Some records have the header {@link ReservedHeaders#DELIVER_AT}. Without this flag, brokers
-     * do not look for it.
+     * Some records have the header {@link ReservedHeaders#DELIVER_AT} or {@link
+     * RedriveAddress#HEADER}. Without this flag, brokers look for neither.
      */
     public static final int DELAYS_FLAG = 0x80;
 

@@ -30,6 +30,12 @@ public final class ReservedHeaders {
      */
     public static final String REDRIVEN_FROM = "hadron-redriven-from";
 
+    /** On a record that was sent back: how often that has happened, as a decimal number. */
+    public static final String REDRIVES = "hadron-redrives";
+
+    /** On a record that was sent back: the record id of its first original. */
+    public static final String ORIGINAL_ID = "hadron-original-id";
+
     /** On a dead letter whose original fits its stream only when it is compressed. */
     public static final String LETTER_COMPRESSED = "hadron-dl-compressed";
 

@@ -16,6 +16,7 @@ import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Postponement;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
@@ -180,6 +181,10 @@ final class SpecCodec {
                                     case SKIP -> CrcOpenTransactions.CRC_OPEN_SKIP;
                                     case WAIT -> CrcOpenTransactions.CRC_OPEN_WAIT;
                                 });
+        out.addAllTypes(spec.types());
+        if (spec.hasOwnLaterWithin()) {
+            out.setLaterWithinMs(spec.laterWithin().toMillis());
+        }
         Duration ackTimeout = delivery.ackTimeout();
         if (ackTimeout != null) {
             out.setAckTimeoutMs(ackTimeout.toMillis());
@@ -231,7 +236,11 @@ final class SpecCodec {
                 start,
                 open,
                 onFailure(spec),
-                spec.getMirror());
+                spec.getMirror(),
+                spec.getTypesList(),
+                spec.hasLaterWithinMs()
+                        ? Duration.ofMillis(spec.getLaterWithinMs())
+                        : Postponement.DEFAULT_WITHIN);
     }
 
     private static OnFailure onFailure(CrcGroupSpec spec) {

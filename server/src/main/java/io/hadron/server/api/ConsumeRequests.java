@@ -91,7 +91,8 @@ final class ConsumeRequests {
                                     header.getKnowsAsides(),
                                     Integer.toUnsignedLong(header.getPullBytes()),
                                     header.getTakesRuns(),
-                                    header.getKnowsWaits()));
+                                    header.getKnowsWaits(),
+                                    header.getIsolates()));
                 });
     }
 

@@ -119,6 +119,11 @@ final class PipelineGauges {
                         stages,
                         StageFigures::getSkipped),
                 sum(
+                        "hadron_stage_postponed",
+                        "Attempts that a handler answered with later",
+                        stages,
+                        StageFigures::getPostponed),
+                sum(
                         "hadron_stage_waiting",
                         "Tasks that wait for a worker or for their back-off",
                         stages,

@@ -79,6 +79,7 @@ final class GroupCalls {
         Map<GroupInfo.BlockedKey, Instant> stuck = new ConcurrentHashMap<>();
         Map<GroupInfo.Partition, String> problems = new ConcurrentHashMap<>();
         Set<GroupInfo.Partition> uncounted = ConcurrentHashMap.newKeySet();
+        Map<GroupInfo.Partition, SurveyedGroups.MoreTotals> totals = new ConcurrentHashMap<>();
         GroupSurvey survey =
                 new GroupSurvey(
                         lane,
@@ -87,6 +88,12 @@ final class GroupCalls {
                         request,
                         figures -> {
                             addStuck(stuck, figures);
+                            if (figures.getPostponed() + figures.getUnmatched() > 0) {
+                                totals.put(
+                                        GroupsFromWire.partition(figures),
+                                        new SurveyedGroups.MoreTotals(
+                                                figures.getPostponed(), figures.getUnmatched()));
+                            }
                             if (figures.hasReadProblem()) {
                                 problems.put(
                                         GroupsFromWire.partition(figures),
@@ -96,7 +103,7 @@ final class GroupCalls {
                                 uncounted.add(GroupsFromWire.partition(figures));
                             }
                         });
-        return new SurveyedGroups(partial(survey), stuck, problems, uncounted);
+        return new SurveyedGroups(partial(survey), stuck, problems, uncounted, totals);
     }
 
     private static void addStuck(Map<GroupInfo.BlockedKey, Instant> stuck, GroupPartition figures) {

@@ -17,7 +17,17 @@ public record SurveyedGroups(
         List<GroupInfo> groups,
         Map<GroupInfo.BlockedKey, Instant> stuckSince,
         Map<GroupInfo.Partition, String> readProblems,
-        Set<GroupInfo.Partition> uncounted) {
+        Set<GroupInfo.Partition> uncounted,
+        Map<GroupInfo.Partition, MoreTotals> moreTotals) {
+    /** The running counts that {@link GroupInfo.Totals}, a released record, has no room for. */
+    public record MoreTotals(long postponed, long unmatched) {
+        public static final MoreTotals NONE = new MoreTotals(0, 0);
+    }
+
+    public MoreTotals totalsOf(GroupInfo.Partition partition) {
+        return moreTotals.getOrDefault(partition, MoreTotals.NONE);
+    }
+
     public boolean knowsLag(GroupInfo group) {
         return group.partitions().stream().noneMatch(uncounted::contains);
     }

@@ -51,6 +51,7 @@ public final class Lane {
     private final EventClock clock;
     private final Duration requestTimeout;
     private final AtomicBoolean closed;
+    private final SuspectTurns suspects;
     private final Map<HealthCheck, Lane> byHealthCheck;
 
     public Lane(EventLoop loop, Connector connector, ClientOptions options, long seed) {
@@ -69,11 +70,12 @@ public final class Lane {
         this.options = options;
         this.connector = connector;
         this.notices = new Notices(options.notices());
-        this.clock = EventClock.of(options.addresses());
+        this.clock = EventClock.of(options.addresses(), connector.virtualTime());
         this.random = new SplittableRandom(seed);
         this.links = new NodeLinks(loop, connector, options.addresses());
         this.requestTimeout = options.requestTimeout();
         this.closed = new AtomicBoolean();
+        this.suspects = new SuspectTurns();
         this.byHealthCheck = new ConcurrentHashMap<>();
         this.metadata = new MetadataCache(this);
     }
@@ -89,6 +91,7 @@ public final class Lane {
         this.links = lane.links;
         this.metadata = lane.metadata;
         this.closed = lane.closed;
+        this.suspects = lane.suspects;
         this.byHealthCheck = lane.byHealthCheck;
         this.requestTimeout = requestTimeout;
     }
@@ -126,6 +129,11 @@ public final class Lane {
     /** Returns a lane whose connections present a password. The caller closes it. Any thread. */
     public Lane withPassword(String user, String password) {
         return new Lane(loop, connector.withPassword(user, password), options, System.nanoTime());
+    }
+
+    /** Any thread. */
+    public SuspectTurns suspects() {
+        return suspects;
     }
 
     /** Any thread. */

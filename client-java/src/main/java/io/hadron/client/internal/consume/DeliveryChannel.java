@@ -84,6 +84,7 @@ final class DeliveryChannel extends PartitionChannel<DeliverySession> {
                         .setKnowsAsides(true)
                         .setKnowsWaits(true)
                         .setTakesRuns(owner.takesRuns())
+                        .setIsolates(owner.isolates())
                         .setPullBytes(pulls == null ? 0 : pulls.largestBytes())
                         .build();
         Greeting greeting =

@@ -40,6 +40,7 @@ final class DeliverySession implements PartitionChannel.LeaderSession {
     private volatile long epoch;
     private volatile boolean reportsTakes;
     private volatile boolean knowsReturns;
+    private volatile boolean knowsLater;
     private volatile OptionalLong ackTimeoutMs = OptionalLong.empty();
     private final int share;
     private final Activity activity = new Activity(System::nanoTime);
@@ -66,6 +67,7 @@ final class DeliverySession implements PartitionChannel.LeaderSession {
         consumerGroup = answer.getConsumerGroupId();
         reportsTakes = answer.getKnowsTakes();
         knowsReturns = answer.getKnowsReturns();
+        knowsLater = answer.getKnowsLater();
         if (answer.hasAckTimeoutMs()) {
             ackTimeoutMs = OptionalLong.of(answer.getAckTimeoutMs());
         }
@@ -94,6 +96,10 @@ final class DeliverySession implements PartitionChannel.LeaderSession {
     /** Returns whether the node knows the verdicts SPARE and RETURN. Any thread. */
     boolean knowsReturns() {
         return knowsReturns;
+    }
+
+    boolean knowsLater() {
+        return knowsLater;
     }
 
     Inbox inbox() {
@@ -185,6 +191,7 @@ final class DeliverySession implements PartitionChannel.LeaderSession {
      * it. Any thread.
      */
     void dropped(Push push) {
+        push.endTurn();
         activity.lost(push.delivery());
         settlements.addInHand(-1);
         owner.inbox().settled(1);

@@ -315,6 +315,11 @@ final class GroupConsumer implements Consumer, PartitionChannel.Owner {
         return options.hasHandler();
     }
 
+    /** An application that polls may settle nothing until it has all its messages. */
+    boolean isolates() {
+        return options.hasHandler() || options.pulls() != null;
+    }
+
     boolean takesRuns() {
         return options.takesRuns();
     }

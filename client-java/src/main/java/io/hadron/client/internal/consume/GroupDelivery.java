@@ -78,6 +78,7 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
 
     /** Returns true for the first caller, which may settle the message. */
     boolean claim() {
+        push.endTurn();
         return settled == 0 && SETTLED.compareAndSet(this, 0, 1);
     }
 
@@ -144,6 +145,16 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
         int delayMs = millis(delay);
         if (claim()) {
             sendNack(delayMs, "");
+        }
+    }
+
+    @Override
+    public void later(Duration delay) {
+        int delayMs = millis(delay);
+        if (!push.session().knowsLater()) {
+            nack(delay);
+        } else if (claim()) {
+            push.session().settle(Settling.of(push, offset(), Verdict.LATER, delayMs, ""));
         }
     }
 

@@ -2,6 +2,7 @@ package io.hadron.client.internal.consume;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
+import io.hadron.client.internal.cluster.SuspectTurns;
 import io.hadron.proto.batch.BatchFormatException;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -29,6 +30,10 @@ final class Inbox extends PushInbox<Push, GroupDelivery> {
 
     /** Adds a delivery. */
     void offer(Push push) {
+        if (push.isSuspect() && !push.isStale() && !push.beginTurn()) {
+            push.session().transactions().lane().later(SuspectTurns.RETRY_MS, () -> offer(push));
+            return;
+        }
         lock.lock();
         try {
             if (ended == null) {

@@ -150,6 +150,11 @@ final class PulledMessages extends PullChannel {
         }
 
         @Override
+        protected @Nullable String suspect() {
+            return held.suspect();
+        }
+
+        @Override
         protected String name() {
             return "the message "
                     + session.source().stream()
@@ -168,6 +173,10 @@ final class PulledMessages extends PullChannel {
         Held(Push token, long offset) {
             this.token = token;
             this.offset = offset;
+        }
+
+        @Nullable String suspect() {
+            return token.isSuspect() ? token.suspectId() : null;
         }
 
         CompletableFuture<Claim> take(Duration time) {
@@ -213,7 +222,15 @@ final class PulledMessages extends PullChannel {
         }
 
         @Override
+        public CompletableFuture<Void> later(Duration delay, String reason) {
+            return session.knowsLater() ? end(Verdict.LATER, delay, reason) : retry(delay, reason);
+        }
+
+        @Override
         public CompletableFuture<Void> extend(Duration time) {
+            if (token.isSuspect()) {
+                buffer.extended(token.suspectId(), time);
+            }
             return send(Verdict.EXTEND, time.plus(SLACK), "");
         }
 
@@ -224,7 +241,10 @@ final class PulledMessages extends PullChannel {
 
         @Override
         public void expire() {
-            retry(null, "the lease has expired");
+            end(
+                    session.knowsLater() ? Verdict.LOST : Verdict.NACK,
+                    Duration.ZERO,
+                    "the lease has expired");
         }
 
         @Override
@@ -233,7 +253,13 @@ final class PulledMessages extends PullChannel {
         }
 
         private CompletableFuture<Void> end(Verdict verdict, Duration delay, String reason) {
-            return send(verdict, delay, reason).whenComplete((done, failure) -> finished());
+            return send(verdict, delay, reason)
+                    .whenComplete((done, failure) -> {
+                        if (token.isSuspect()) {
+                            buffer.settled(token.suspectId());
+                        }
+                        finished();
+                    });
         }
 
         private CompletableFuture<Void> send(Verdict verdict, Duration delay, String reason) {

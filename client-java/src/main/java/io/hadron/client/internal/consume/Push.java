@@ -1,5 +1,6 @@
 package io.hadron.client.internal.consume;
 
+import io.hadron.client.internal.cluster.SuspectTurns;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.Origins;
@@ -7,6 +8,7 @@ import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.DeliveredRange;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Verdict;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Records are decoded one by one under the lock of the {@link Inbox}.
  */
 final class Push {
+    /** A handler that hangs holds up the other suspects for this long. */
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
+
     private final DeliverySession session;
     private final Delivery header;
     private final Origins origins;
     private final List<HeldBatch> batches;
     private final long arrivedNanos = System.nanoTime();
+    private volatile SuspectTurns.@Nullable Turn turn;
     private int rangeIndex;
     private int batchIndex;
     private long nextOffset;
@@ -69,6 +75,40 @@ final class Push {
     /** Returns whether the messages may have been delivered before. */
     boolean again() {
         return header.getAgain();
+    }
+
+    /** Returns whether members have died with the only message of this push. */
+    boolean isSuspect() {
+        return header.getSuspect();
+    }
+
+    /** Identifies a suspect among all groups of the client. */
+    String suspectId() {
+        return session.source().stream()
+                + "/"
+                + session.source().partition()
+                + "/"
+                + header.getRanges(0).getFirst()
+                + "/"
+                + System.identityHashCode(session);
+    }
+
+    /** Asks for the turn of a suspect. Returns false while another one runs. */
+    boolean beginTurn() {
+        turn =
+                session.transactions()
+                        .lane()
+                        .suspects()
+                        .begin(SuspectTurns.PROCESS, suspectId(), LONGEST_TURN, this::isStale);
+        return turn != null;
+    }
+
+    /** Lets the next suspect run. */
+    void endTurn() {
+        SuspectTurns.Turn own = turn;
+        if (own != null) {
+            own.end();
+        }
     }
 
     /** Returns whether the group holds further messages back until it gets acks. */

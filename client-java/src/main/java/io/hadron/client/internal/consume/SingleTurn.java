@@ -94,6 +94,8 @@ final class SingleTurn implements Turn {
     private void settle(GroupDelivery delivery, @Nullable Outcome outcome) {
         if (outcome instanceof Outcome.Ack) {
             delivery.ack();
+        } else if (outcome instanceof Outcome.RetryLater later && later.isLater()) {
+            delivery.later(later.delay());
         } else if (outcome instanceof Outcome.RetryLater later) {
             delivery.nack(later.delay());
         } else if (outcome instanceof Outcome.Reject rejected) {

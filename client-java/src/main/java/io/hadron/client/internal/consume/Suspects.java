@@ -32,11 +32,12 @@ final class Suspects {
 
     boolean comesAlone(GroupDelivery message) {
         // An older node cannot spare neighbours, so a second shared failure could be their last.
-        return message.attempt() > 1
-                && !mixed
-                && (message.attempt() > LAST_SHARED_ATTEMPT
-                        || !message.push().session().knowsReturns()
-                        || hasFailed(message));
+        return message.push().isSuspect()
+                || (message.attempt() > 1
+                        && !mixed
+                        && (message.attempt() > LAST_SHARED_ATTEMPT
+                                || !message.push().session().knowsReturns()
+                                || hasFailed(message)));
     }
 
     private synchronized boolean hasFailed(GroupDelivery message) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the outputs of one attempt against their declarations and limits, and encodes them. */
 final class Completion {
     private static final int MOST_RECORDS = 1_000;
+    private static final int MOST_OTHERS = 16;
 
     /**
      * A frame may exceed the largest batch by only 64 KiB. Names beyond these bytes count as
@@ -35,6 +36,7 @@ final class Completion {
     private final int maxBytes;
     private final List<TaskOutput> heads = new ArrayList<>();
     private final List<ByteBuffer> payload = new ArrayList<>();
+    private boolean sendsOthers;
     private int maxResultBytes;
     private long largeBytes;
     private long payloadBytes;
@@ -53,6 +55,12 @@ final class Completion {
         return this;
     }
 
+    /** Sends undeclared outputs too, since only the leader knows the newer revisions. */
+    Completion leavingOthersToLeader(boolean leaderDrops) {
+        sendsOthers = leaderDrops;
+        return this;
+    }
+
     List<TaskOutput> heads() {
         return heads;
     }
@@ -61,7 +69,7 @@ final class Completion {
         return payload;
     }
 
-    /** Encodes the outputs, or throws the reason why the attempt fails. */
+    /** Encodes the outputs, or throws the reason why they are unusable. */
     void write(StageOutcome.Done done) {
         check(done);
         done.outputs().forEach((name, event) -> add(name, OutputRecords.SINGLE, event));
@@ -131,7 +139,8 @@ final class Completion {
                 throw otherNames(done);
             }
         }
-        if (given != done.outputs().size() + done.lists().size()) {
+        int all = done.outputs().size() + done.lists().size();
+        if (given != all && (!sendsOthers || all > given + MOST_OTHERS)) {
             throw otherNames(done);
         }
     }

@@ -65,9 +65,9 @@ final class OutputRecords {
         return new OutputRecords(this, sent);
     }
 
-    /** Older nodes name no targets. */
+    /** Older nodes name no targets, and an undeclared output has none. */
     static OutputTarget target(TaskShape shape, int output) {
-        return output < shape.getTargetsCount()
+        return output >= 0 && output < shape.getTargetsCount()
                 ? shape.getTargets(output)
                 : OutputTarget.getDefaultInstance();
     }

@@ -97,6 +97,16 @@ final class PulledTasks extends PullChannel {
         }
 
         @Override
+        protected @Nullable String suspect() {
+            return held.task.isSuspect() ? held.task.idempotencyKey() : null;
+        }
+
+        @Override
+        protected Duration limit() {
+            return held.task.timeout();
+        }
+
+        @Override
         protected String name() {
             return "the task of the instance " + ReceivedTask.subject(held.task);
         }
@@ -163,6 +173,16 @@ final class PulledTasks extends PullChannel {
         @Override
         public CompletableFuture<Void> retry(@Nullable Duration delay, String reason) {
             return end(new StageOutcome.RetryLater(delay, reason));
+        }
+
+        @Override
+        public CompletableFuture<Void> later(Duration delay, String reason) {
+            return end(StageOutcome.later(delay, reason));
+        }
+
+        @Override
+        public CompletableFuture<Void> unusable(String reason) {
+            return end(StageOutcome.unusable(reason));
         }
 
         @Override

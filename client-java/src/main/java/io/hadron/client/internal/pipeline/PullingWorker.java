@@ -43,6 +43,7 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
             BiConsumer<AutoCloseable, Boolean> register) {
         this.lane = settings.lane();
         this.buffer = new PullBuffer<>(lane, settings.toString(), memory, PullBuffer.KEEP);
+        buffer.workerIs(settings.name());
         this.register = register;
         this.channels = new StageChannels(settings, this);
     }
@@ -79,11 +80,13 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
                         outcome,
                         (task, answer) -> task.end(outcome, answer))
                 .start(patience)
+                .whenComplete((answer, failure) -> buffer.settled(ticket.idempotencyKey()))
                 .thenApply(answer -> new Settled(answer.task() == null, answer.noticesDropped()));
     }
 
     @Override
     public CompletableFuture<Extended> extend(TaskTicket ticket, Duration time, Duration patience) {
+        buffer.extended(ticket.idempotencyKey(), time);
         return new TicketCall(
                         lane,
                         ticket,

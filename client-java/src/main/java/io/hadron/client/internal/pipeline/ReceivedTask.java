@@ -91,6 +91,15 @@ final class ReceivedTask implements StageTask {
     }
 
     @Override
+    public long revision() {
+        return shape.getRevision();
+    }
+
+    boolean isSuspect() {
+        return head.getSuspect();
+    }
+
+    @Override
     public int attempt() {
         return head.getAttempt();
     }
@@ -366,7 +375,10 @@ final class ReceivedTask implements StageTask {
         if (outcome instanceof StageOutcome.Done done) {
             complete(done, answer);
         } else if (outcome instanceof StageOutcome.RetryLater retry) {
-            TaskReport.Builder report = last(TaskReportKind.TASK_RETRY, retry.reason());
+            TaskReport.Builder report =
+                    last(TaskReportKind.TASK_RETRY, retry.reason())
+                            .setLater(retry.isLater())
+                            .setUnusable(retry.isUnusable());
             if (retry.delay() != null) {
                 report.setDelayMs(TimeUnit.MILLISECONDS.convert(retry.delay()));
             }
@@ -385,19 +397,26 @@ final class ReceivedTask implements StageTask {
                                 shape,
                                 session.records.withKey(head.getKey()),
                                 session.maxBytes())
-                        .withLargeOutputs(session.maxResultBytes());
+                        .withLargeOutputs(session.maxResultBytes())
+                        .leavingOthersToLeader(shape.getDropsOutputs());
         try {
             completion.write(done);
             done.notices()
                     .forEach(notice ->
                             TopicRules.check(settings.lane(), notice.topic(), notice.event()));
         } catch (RuntimeException | OutOfMemoryError e) {
-            answer.accept(Calls.errorOf(e));
             String reason =
                     e instanceof HadronException known
                             ? known.fault().message() + " [" + known.code() + "]"
                             : e.toString();
-            send(last(TaskReportKind.TASK_RETRY, reason), this::answered);
+            // The caller hears the cause once the stage is parked, since it may try again at once.
+            send(
+                    last(TaskReportKind.TASK_RETRY, reason).setUnusable(true),
+                    refusal ->
+                            answer.accept(
+                                    refusal != null && refusal.code() != ErrorCode.STALE_DELIVERY
+                                            ? refusal
+                                            : Calls.errorOf(e)));
             return;
         }
         TaskReport report =

@@ -9,13 +9,13 @@ import io.hadron.client.StageWorker;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.HandlerOwner;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.SuspectTurns;
 import io.hadron.client.internal.cluster.Workers;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +35,8 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     private static final long CLOSE_SECONDS = 10;
     private static final long WATCH_MS = 250;
     private static final long QUIET_SECONDS = 2;
+    private static final Duration LONGEST_TURN = Duration.ofDays(7);
+    private static final String NO_OUTCOME = "the handler returned null";
 
     private final StageSettings settings;
     private final Lane lane;
@@ -175,6 +177,31 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     }
 
     private void queue(ReceivedTask task, Runnable onAnswer) {
+        if (!task.isSuspect() || closing.get()) {
+            execute(task, onAnswer);
+            return;
+        }
+        // A handler that hangs beyond its time limit must not keep the turn.
+        SuspectTurns.Turn turn =
+                lane.suspects()
+                        .begin(
+                                SuspectTurns.PROCESS,
+                                task.idempotencyKey(),
+                                LONGEST_TURN,
+                                () -> task.isTaken() && task.timeLeft().isZero());
+        if (turn == null) {
+            lane.later(SuspectTurns.RETRY_MS, () -> queue(task, onAnswer));
+        } else {
+            execute(
+                    task,
+                    () -> {
+                        turn.end();
+                        onAnswer.run();
+                    });
+        }
+    }
+
+    private void execute(ReceivedTask task, Runnable onAnswer) {
         try {
             handlers.execute(() -> handle(task, onAnswer));
         } catch (RejectedExecutionException e) {
@@ -192,7 +219,11 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
         running.add(timed);
         inHandler.set(true);
         try {
-            outcome = Objects.requireNonNull(handler.handle(timed), "the handler returned null");
+            outcome = handler.handle(timed);
+            if (outcome == null) {
+                report(task, new NullPointerException(NO_OUTCOME));
+                outcome = StageOutcome.unusable(NO_OUTCOME);
+            }
         } catch (Throwable e) { // whatever a handler throws, its attempt must end
             report(task, e);
             outcome =

@@ -57,12 +57,18 @@ final class TaskLink {
     TaskName name() {
         return task.name()
                 .setHasResult(isDefinite())
+                .setCompletes(hasReturned())
                 .setUnbegun(!task.isTaken() || endsWith(TaskReportKind.TASK_RETURN))
                 .build();
     }
 
     private boolean isDefinite() {
-        return endsWith(TaskReportKind.TASK_COMPLETE) || endsWith(TaskReportKind.TASK_REJECT);
+        return hasReturned() || endsWith(TaskReportKind.TASK_REJECT);
+    }
+
+    private boolean hasReturned() {
+        return endsWith(TaskReportKind.TASK_COMPLETE)
+                || (last != null && last.header().getUnusable());
     }
 
     private boolean endsWith(TaskReportKind kind) {

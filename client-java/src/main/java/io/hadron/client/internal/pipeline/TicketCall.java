@@ -95,12 +95,15 @@ final class TicketCall {
                 || session.pipeline.getId() != ticket.place().pipeline()) {
             throw stale();
         }
-        boolean definite = outcome != null && !(outcome instanceof StageOutcome.RetryLater);
+        boolean returned =
+                outcome instanceof StageOutcome.Done
+                        || (outcome instanceof StageOutcome.RetryLater retry && retry.isUnusable());
         session.resumptions
                 .resume(
                         ticket.name().toBuilder()
                                 .setKeyHash(ticket.idempotencyKey().hashCode())
-                                .setHasResult(definite)
+                                .setHasResult(returned || outcome instanceof StageOutcome.Reject)
+                                .setCompletes(returned)
                                 .build())
                 .thenAccept(answer -> resumed(session, answer));
     }

@@ -183,4 +183,9 @@ final class TimedTask implements StageTask {
     public Duration timeout() {
         return task.timeout();
     }
+
+    @Override
+    public long revision() {
+        return task.revision();
+    }
 }

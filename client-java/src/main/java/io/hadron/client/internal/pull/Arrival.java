@@ -2,6 +2,7 @@ package io.hadron.client.internal.pull;
 
 import io.hadron.client.Message;
 import io.hadron.client.ReadMemory;
+import io.hadron.client.internal.cluster.SuspectTurns;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordHeader;
@@ -23,6 +24,7 @@ public abstract class Arrival<T> implements Offer<T> {
     private @Nullable T content;
     private @Nullable ReadMemory paid;
     private boolean decided;
+    SuspectTurns.@Nullable Turn turn;
 
     /**
      * @param content null if the item is too large
@@ -55,6 +57,23 @@ public abstract class Arrival<T> implements Offer<T> {
     protected abstract void giveBack();
 
     protected abstract String name();
+
+    /**
+     * Returns an id if workers have died with this item; otherwise null. See {@link SuspectTurns}.
+     */
+    protected @Nullable String suspect() {
+        return null;
+    }
+
+    /** Returns the time for an attempt, if the item decides it; otherwise zero. */
+    protected Duration limit() {
+        return Duration.ZERO;
+    }
+
+    /** Frees the memory of an item that will go back. */
+    final void dropContent() {
+        content = null;
+    }
 
     final boolean isTooLarge() {
         return content == null;
@@ -91,6 +110,9 @@ public abstract class Arrival<T> implements Offer<T> {
         if (decided) {
             throw new IllegalStateException("the offer of " + name() + " is over");
         }
+        if (turn != null) {
+            turn.last(PullBuffer.turnTime(limit().isZero() ? lease : limit()));
+        }
         CompletableFuture<Claim> claim = begin(lease);
         decided = true;
         return claim;
@@ -105,6 +127,9 @@ public abstract class Arrival<T> implements Offer<T> {
         }
         if (!decided) {
             decided = true;
+            if (turn != null) {
+                turn.end();
+            }
             giveBack();
         }
     }

@@ -27,7 +27,7 @@ public interface Claim {
     }
 
     /**
-     * Finishes a task. Outputs that are refused fail the attempt.
+     * Finishes a task. Outputs that are refused park it.
      *
      * @return false if the task is done, but its notices were dropped
      */
@@ -48,6 +48,16 @@ public interface Claim {
      */
     default CompletableFuture<Void> retry(@Nullable Duration delay, String reason) {
         throw new IllegalArgumentException("only a message or a task can be retried");
+    }
+
+    /** Postpones a message or a task without an attempt. */
+    default CompletableFuture<Void> later(Duration delay, String reason) {
+        throw new IllegalArgumentException("only a message or a task can be postponed");
+    }
+
+    /** Ends an attempt whose result cannot be sent. A task is parked, and a message has failed. */
+    default CompletableFuture<Void> unusable(String reason) {
+        return retry(null, reason);
     }
 
     /** Gives a message or a task at least this much time from now on. */

@@ -4,6 +4,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.SuspectTurns;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
@@ -38,6 +39,9 @@ public final class PullBuffer<T> implements Puller<T> {
     /** A pull that is not full waits this long for the other partitions. */
     private static final long GATHER_MS = 20;
 
+    private static final Duration LONGEST_TURN = Duration.ofSeconds(10);
+    private static final long SUSPECT_PAUSE_MS = 200;
+
     private final Lane lane;
     private final String name;
     private final ReadMemory memory;
@@ -49,6 +53,7 @@ public final class PullBuffer<T> implements Puller<T> {
     /** The paid bytes of pushes that are still arriving. */
     private final Map<PullChannel, Integer> arriving = new HashMap<>();
 
+    private volatile String worker;
     private long bytes;
     private int paidChannels;
     private boolean lackedMemory;
@@ -63,6 +68,7 @@ public final class PullBuffer<T> implements Puller<T> {
     public PullBuffer(Lane lane, String name, ReadMemory memory, Duration keep) {
         this.lane = lane;
         this.name = name;
+        this.worker = name;
         this.memory = memory;
         this.keepNanos = keep.toNanos();
         this.demand = new Demand(lane);
@@ -191,12 +197,51 @@ public final class PullBuffer<T> implements Puller<T> {
         lackedMemory |= item.channel.unpaid;
         if (!hasRoom()) {
             giveBack(item);
+        } else if (!getsTurn(item)) {
+            // The leader sends no further suspect meanwhile.
+            item.dropContent();
+            lane.later(SUSPECT_PAUSE_MS, item::close);
         } else if (item.pay(memory)) {
             items.add(item);
             bytes += item.bytes;
         } else {
             lackedMemory = true;
             giveBack(item);
+        }
+    }
+
+    private boolean getsTurn(Arrival<T> item) {
+        String suspect = item.suspect();
+        item.turn =
+                suspect == null
+                        ? null
+                        : lane.suspects().begin(worker, suspect, LONGEST_TURN, () -> !isOpen());
+        return suspect == null || item.turn != null;
+    }
+
+    /** Another node may get the verdict, so a turn without a sign of life ends before its lease. */
+    static Duration turnTime(Duration lease) {
+        return lease.compareTo(LONGEST_TURN) < 0 ? lease : LONGEST_TURN;
+    }
+
+    /** Names the process that pulls, so that its stages share one turn for suspects. */
+    public void workerIs(String process) {
+        worker = process.isEmpty() ? name : process;
+    }
+
+    /** Notes that the worker of a suspect lives, and has asked for more time. */
+    public void extended(String suspect, Duration time) {
+        SuspectTurns.Turn turn = lane.suspects().find(worker, suspect);
+        if (turn != null) {
+            turn.last(turnTime(time));
+        }
+    }
+
+    /** Notes that a suspect has its verdict. */
+    public void settled(String suspect) {
+        SuspectTurns.Turn turn = lane.suspects().find(worker, suspect);
+        if (turn != null) {
+            turn.end();
         }
     }
 

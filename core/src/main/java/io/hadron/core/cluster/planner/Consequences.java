@@ -60,6 +60,7 @@ public final class Consequences {
         new KeyedGrowth(state, backlogs, problems, this::warn).check(plan);
         IssuerWarnings.check(plan, this::warn);
         StreamWarnings.check(plan, this::warn);
+        IdleSettings.check(plan, this::warn);
         PipelineHazards hazards = PipelineHazards.of(state, plan);
         problems.addAll(hazards.problems());
         hazards.warnings().forEach(warning -> warn(warning.object(), warning.text()));
@@ -166,7 +167,7 @@ public final class Consequences {
                         stream,
                         "not all partitions of "
                                 + pipeline.ref()
-                                + " answer: open instances of an older revision that write to this stream will fail until it exists again");
+                                + " answer: open instances of an older revision that write to this stream will be parked");
             }
         }
     }
@@ -240,7 +241,9 @@ public final class Consequences {
             if (compacts && writes(pipeline, stream)) {
                 warn(
                         stream,
-                        "stages of " + pipeline.ref() + " fail if an output has a delay or no key");
+                        "stages of "
+                                + pipeline.ref()
+                                + " are parked if an output has a delay or no key");
             }
             if (reads && grows) {
                 growth(stream, pipeline, pipeline.spec().ordering() == Ordering.KEY);
@@ -256,14 +259,14 @@ public final class Consequences {
                         stream,
                         "stages of "
                                 + pipeline.ref()
-                                + " fail if they delay an output beyond the new retention");
+                                + " are parked if they delay an output beyond the new retention");
             }
             if (smaller && writes(pipeline, stream)) {
                 warn(
                         stream,
                         "stages of "
                                 + pipeline.ref()
-                                + " fail if their outputs exceed the new size, also in open instances");
+                                + " are parked if their outputs exceed the new size, also in open instances");
             }
         }
     }
@@ -316,6 +319,11 @@ public final class Consequences {
                             + next.delivery().maxDeliveries()
                             + " attempts become dead letters at once");
         }
+        if (!new TreeSet<>(now.types()).equals(new TreeSet<>(next.types()))) {
+            warn(
+                    group,
+                    "the new types decide on records that the group has not read; those that it has passed over are not read again");
+        }
         if (!now.start().equals(next.start())) {
             warn(group, "start does not move an existing group; use hadron group seek");
         }
@@ -352,6 +360,32 @@ public final class Consequences {
                                 : "open instances keep the old definition of the stage "
                                         + stage.name()
                                         + ", also after a retry without --latest");
+            }
+            int position = next.stageIndex(stage.name());
+            String misfit =
+                    position < 0 ? null : OutputChanges.misfit(stage, next.stages().get(position));
+            if (misfit != null) {
+                warnOf(
+                        pipeline,
+                        backlogs.apply(pipeline).stages().getOrDefault(stage.name(), 0L),
+                        "open instances will be parked at "
+                                + stage.name()
+                                + " if a worker "
+                                + misfit
+                                + "; let workers follow the task's outputs, or retry these instances with --latest");
+            }
+            String lack =
+                    position < 0
+                            ? null
+                            : OutputChanges.misfitOfOldWorkers(stage, next.stages().get(position));
+            if (lack != null) {
+                warn(
+                        pipeline,
+                        "new instances will be parked at "
+                                + stage.name()
+                                + " while a worker "
+                                + lack
+                                + "; deploy workers that follow the task's outputs first");
             }
         }
         for (StageSpec stage : next.stages()) {

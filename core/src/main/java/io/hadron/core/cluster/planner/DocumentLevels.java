@@ -87,6 +87,9 @@ public final class DocumentLevels {
         if (WorkerLevel.isNeeded(spec)) {
             add("spec", "a setting of this document", FeatureLevel.TEAMS);
         }
+        if (!spec.inputTypes().isEmpty()) {
+            add("spec.types", "types", FeatureLevel.HANDLERS);
+        }
         if (spec.job() != null) {
             add("spec.job", "the sink job", FeatureLevel.TEAMS);
         }

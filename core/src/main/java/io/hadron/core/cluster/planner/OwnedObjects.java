@@ -128,22 +128,23 @@ public final class OwnedObjects {
         // A sink holds its window through an outage. The connection's heartbeat is its lease.
         Duration lease = spec.sink() == null && !parked ? LEASE : null;
         return new GroupSpec(
-                part == Owned.INPUT
-                        ? new ObjectName(Objects.requireNonNull(spec.input()))
-                        : owner.owned(part).name(),
-                keyed ? Ordering.KEY : Ordering.NONE,
-                new DeliveryPolicy(
-                        inFlight,
-                        DeliveryPolicy.MAX_DELIVERIES,
-                        TAKEOVER,
-                        rate ? RATE_LEASE : lease,
-                        keyed
-                                ? DeliveryPolicy.KEYED_OUTSTANDING
-                                : DeliveryPolicy.DEFAULT.maxOutstanding()),
-                !rate && !parked && Owned.PARKED.belongsTo(spec)
-                        ? owner.owned(Owned.PARKED).name()
-                        : null,
-                new StartPosition.First(),
-                keyed ? OpenTransactions.WAIT : OpenTransactions.SKIP);
+                        part == Owned.INPUT
+                                ? new ObjectName(Objects.requireNonNull(spec.input()))
+                                : owner.owned(part).name(),
+                        keyed ? Ordering.KEY : Ordering.NONE,
+                        new DeliveryPolicy(
+                                inFlight,
+                                DeliveryPolicy.MAX_DELIVERIES,
+                                TAKEOVER,
+                                rate ? RATE_LEASE : lease,
+                                keyed
+                                        ? DeliveryPolicy.KEYED_OUTSTANDING
+                                        : DeliveryPolicy.DEFAULT.maxOutstanding()),
+                        !rate && !parked && Owned.PARKED.belongsTo(spec)
+                                ? owner.owned(Owned.PARKED).name()
+                                : null,
+                        new StartPosition.First(),
+                        keyed ? OpenTransactions.WAIT : OpenTransactions.SKIP)
+                .withTypes(part == Owned.INPUT ? spec.inputTypes() : List.of());
     }
 }

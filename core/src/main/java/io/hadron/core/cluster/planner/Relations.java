@@ -66,7 +66,7 @@ final class Relations {
         new WorkRelations(after).check();
         new MirrorRelations(after).check();
         new ScheduleRelations(after).check();
-        new CompactedLetters(state, planned, problems).check();
+        new CompactedUses(state, planned, problems).check();
         new WorkLimits(state, problems).check(planned.values());
         problems.addAll(new PartitionQuotas(state, planned.values()).problems());
         checkTotals();

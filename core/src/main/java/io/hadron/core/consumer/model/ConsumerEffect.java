@@ -17,6 +17,7 @@ public sealed interface ConsumerEffect {
      *     gives them to the application only after its report about it is durable
      * @param early whether the driver may push before the entry is committed; {@code EarlyPushes}
      *     limits the number of such messages and keeps the pushes in order
+     * @param suspect members have died with the one message of this delivery
      */
     record Deliver(
             ObjectId group,
@@ -24,8 +25,20 @@ public sealed interface ConsumerEffect {
             DeliveryToken token,
             List<AttemptRange> ranges,
             boolean again,
-            boolean early)
+            boolean early,
+            boolean suspect)
             implements ConsumerEffect {
+        /** Creates a delivery of messages that are no suspects. */
+        public Deliver(
+                ObjectId group,
+                long member,
+                DeliveryToken token,
+                List<AttemptRange> ranges,
+                boolean again,
+                boolean early) {
+            this(group, member, token, ranges, again, early, false);
+        }
+
         public Deliver {
             ranges = List.copyOf(ranges);
         }

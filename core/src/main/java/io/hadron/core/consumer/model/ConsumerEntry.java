@@ -63,7 +63,7 @@ public sealed interface ConsumerEntry {
     /**
      * A settlement of some offsets of a delivery.
      *
-     * @param notBeforeMs for {@link SettledKind#RETRY}, the earliest time of the redelivery
+     * @param notBeforeMs for a retry or a postponement, the earliest time of the redelivery
      */
     record SettledItem(long number, SettledKind kind, OffsetRanges ranges, long notBeforeMs) {}
 
@@ -82,7 +82,9 @@ public sealed interface ConsumerEntry {
          * Taken by the application. The message stays in flight, and the delivery now counts as an
          * attempt.
          */
-        TAKEN(20);
+        TAKEN(20),
+        /** As {@link #RETRY}, but the delivery is no attempt. From feature level 19 on. */
+        POSTPONED(21);
 
         private final int code;
 
@@ -225,4 +227,12 @@ public sealed interface ConsumerEntry {
      */
     record TombstonesPassed(ObjectId group, long below, long missed, long unread)
             implements ConsumerEntry {}
+
+    /**
+     * Records that are not for the group are finished without a delivery. From feature level 19 on.
+     *
+     * @param waiting those that the head had passed unread
+     * @param passed the number of those that the last {@link Screened} entry has passed
+     */
+    record Unmatched(ObjectId group, OffsetRanges waiting, long passed) implements ConsumerEntry {}
 }

@@ -39,9 +39,21 @@ public sealed interface ConsumerInput {
      *     SettleItem.SettleAction#TAKE}); otherwise a message counts as taken when it is delivered
      * @param takesRuns whether the member keeps the order of a key itself, and so may hold several
      *     messages of one key. Needs feature level 15
+     * @param isolates whether the member wants one suspect at a time
      */
-    record MemberJoined(ObjectId group, long member, int credit, boolean reports, boolean takesRuns)
+    record MemberJoined(
+            ObjectId group,
+            long member,
+            int credit,
+            boolean reports,
+            boolean takesRuns,
+            boolean isolates)
             implements ConsumerInput {
+        /** Creates the input for a member that does not isolate suspects. */
+        public MemberJoined(
+                ObjectId group, long member, int credit, boolean reports, boolean takesRuns) {
+            this(group, member, credit, reports, takesRuns, false);
+        }
 
         /** Creates the input for a member that gets one message of a key at a time. */
         public MemberJoined(ObjectId group, long member, int credit, boolean reports) {
@@ -97,8 +109,18 @@ public sealed interface ConsumerInput {
     /**
      * A member settles messages. The call may have at most {@link ConsumerLimits#MAX_SETTLE_ITEMS}
      * items and {@link ConsumerLimits#MAX_SETTLE_RANGES} ranges in total. It becomes one log entry.
+     *
+     * @param laterWithinMs how long a message may be postponed without an attempt
      */
-    record Settle(ObjectId group, long member, List<SettleItem> items) implements ConsumerInput {
+    record Settle(ObjectId group, long member, List<SettleItem> items, long laterWithinMs)
+            implements ConsumerInput {
+        /** Stands for {@code laterWithinMs} while some replicas may not know postponements. */
+        public static final long NO_LATER = 0;
+
+        public Settle(ObjectId group, long member, List<SettleItem> items) {
+            this(group, member, items, NO_LATER);
+        }
+
         public Settle {
             items = List.copyOf(items);
         }

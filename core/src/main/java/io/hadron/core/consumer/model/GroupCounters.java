@@ -16,6 +16,8 @@ package io.hadron.core.consumer.model;
  * @param deadLettered messages copied to a dead-letter stream
  * @param deadLetterDropped messages given up without a copy, because the dead-letter stream was
  *     deleted
+ * @param postponed deliveries that have ended with "later"
+ * @param unmatched records of other types, or redriven for another group
  */
 public record GroupCounters(
         long delivered,
@@ -28,4 +30,6 @@ public record GroupCounters(
         long trimmed,
         long noRecord,
         long deadLettered,
-        long deadLetterDropped) {}
+        long deadLetterDropped,
+        long postponed,
+        long unmatched) {}

@@ -230,4 +230,13 @@ public final class OffsetRanges {
             return used == 0 ? EMPTY : new OffsetRanges(Arrays.copyOf(bounds, used), count);
         }
     }
+
+    /** Returns the lowest offsets, limited to a number of offsets and of ranges. */
+    public OffsetRanges lowest(long mostOffsets, int mostRanges) {
+        Builder chosen = builder();
+        for (int i = 0; i < Math.min(size(), mostRanges) && chosen.count() < mostOffsets; i++) {
+            chosen.add(from(i), Math.min(to(i), from(i) + mostOffsets - chosen.count()));
+        }
+        return chosen.build();
+    }
 }

@@ -47,7 +47,11 @@ public record SettleItem(
         /** As {@link #NACK}, but the messages are not given up after their last attempt. */
         SPARE,
         /** A member returns messages that it has not taken. They lose no attempt. */
-        RETURN;
+        RETURN,
+        /** Redeliver the messages after a delay, without an attempt. */
+        LATER,
+        /** As {@link #NACK}, for messages whose worker is lost. */
+        LOST;
 
         /** Whether the messages stay with the member after the action. */
         public boolean keeps() {

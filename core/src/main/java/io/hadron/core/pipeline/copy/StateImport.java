@@ -3,7 +3,9 @@ package io.hadron.core.pipeline.copy;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.CopyItem;
 import io.hadron.core.pipeline.state.CopyHeaderCodec;
@@ -178,12 +180,13 @@ public final class StateImport {
             case GRAPH -> {
                 RevisionGraph graph = RevisionGraph.readCopy(in);
                 require(graphs.size() < MOST_GRAPHS, "there are too many revisions");
+                requireLevel(graph.spec().stages().stream().anyMatch(StageSpec::hasOwnWithin));
                 graphs.put(graph.key, graph);
                 return graph.streams();
             }
             case INSTANCE, UPDATE -> {
                 PortableRow row = new PortableRow(next.bytes());
-                PipelineInstance _ = row.instance(next.key(), graphs);
+                requireLevel(row.instance(next.key(), graphs).needsHandlerRules());
                 expected.addAll(row.blobs());
                 if (next.kind() == CopyItem.Kind.UPDATE) {
                     PayloadRef root = following().root(next.key());
@@ -282,6 +285,15 @@ public final class StateImport {
 
     private PipelineMirrorState following() {
         return Objects.requireNonNull(pipeline.following());
+    }
+
+    /** A replica of an older version could not read the item. */
+    private void requireLevel(boolean needsHandlerRules) {
+        require(
+                !needsHandlerRules || pipeline.rules().sparesHealthyWork(),
+                "it needs feature level "
+                        + FeatureLevel.HANDLERS
+                        + "; raise the level with: hadron cluster upgrade");
     }
 
     private static void require(boolean condition, String problem) {

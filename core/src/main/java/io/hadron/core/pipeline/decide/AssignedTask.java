@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt from 1
  * @param confirm an earlier try may have killed its worker, so the worker must wait until its take
  *     is committed
+ * @param suspect the worker must run no other suspect beside this one
  * @param inputs the event, followed by the stage's dependencies and its item
  * @param detail null = one record for each dependency, no item and no cause
  * @param doubtKey the key of the stage that {@link WorkflowTaskInputs.Cause#doubt} names
@@ -28,6 +29,7 @@ public record AssignedTask(
         long round,
         int attempt,
         boolean confirm,
+        boolean suspect,
         long keyHash,
         RevisionGraph graph,
         int stage,

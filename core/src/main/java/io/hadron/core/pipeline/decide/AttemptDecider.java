@@ -1,14 +1,11 @@
 package io.hadron.core.pipeline.decide;
 
 import io.hadron.core.machine.MachineClock;
-import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Completed;
 import io.hadron.core.pipeline.model.PipelineEntry.Fact;
-import io.hadron.core.pipeline.model.PipelineEntry.Failed;
-import io.hadron.core.pipeline.model.PipelineEntry.GivenUp;
 import io.hadron.core.pipeline.model.PipelineEntry.Out;
 import io.hadron.core.pipeline.model.PipelineEntry.Ref;
 import io.hadron.core.pipeline.model.PipelineEntry.Taken;
@@ -37,6 +34,7 @@ final class AttemptDecider {
     private final PipelineWorkers workerTable;
     private final OpenLogRecord record;
     private final MachineClock clock;
+    private final FailureDecider failures;
     private final TreeSet<TaskOffer> running =
             new TreeSet<>(
                     Comparator.<TaskOffer>comparingLong(TaskOffer::endMs)
@@ -46,6 +44,7 @@ final class AttemptDecider {
         this.workerTable = workerTable;
         this.record = record;
         this.clock = clock;
+        this.failures = new FailureDecider(record, clock);
     }
 
     PipelineStep report(PipelineInput.Report report) {
@@ -87,7 +86,15 @@ final class AttemptDecider {
             case PipelineInput.Fail in -> {
                 release(worker, in.token());
                 if (offer != null) {
-                    fail(offer.ref(), offer.run, in.tookMs(), in.reason(), in.retry());
+                    offer.run.noteEnd(false);
+                    failures.reported(offer, in);
+                }
+            }
+            case PipelineInput.DropOutputs in -> {
+                if (offer != null) {
+                    record.decideLazily(
+                            new PipelineEntry.OutputsDropped(
+                                    offer.ref(), clock.nowMs(), TimelineNote.shorten(in.names())));
                 }
             }
         }
@@ -178,32 +185,6 @@ final class AttemptDecider {
         record.decide(
                 new Completed(offer.ref(), clock.nowMs(), Math.max(0, report.tookMs()), outs),
                 outputs);
-    }
-
-    private void fail(Ref ref, StageRun run, long tookMs, String reason, RetryChoice retry) {
-        long now = clock.nowMs();
-        long took = Math.max(0, tookMs);
-        String text = TimelineNote.shorten(reason);
-        if (retry instanceof RetryChoice.Never
-                && run.instance.graph().rules().tracksUnknownOutcomes()) {
-            mark(ref, Fact.REJECTED);
-        }
-        record.decide(
-                switch (run.hasAttemptsLeft() ? retry : new RetryChoice.Never()) {
-                    case RetryChoice.Never _ -> new GivenUp(ref, now, took, text);
-                    case RetryChoice.After(long delayMs) ->
-                            new Failed(ref, now, took, text, dueMs(delayMs));
-                    case RetryChoice.AfterBackOff _ ->
-                            new Failed(ref, now, took, text, dueMs(backOffMs(run)));
-                });
-    }
-
-    private static long backOffMs(StageRun run) {
-        return run.spec().backoff().delayAfter(run.attempts()).toMillis();
-    }
-
-    private long dueMs(long delayMs) {
-        return delayMs == 0 ? 0 : clock.nowMs() + Math.min(delayMs, Backoff.LONGEST.toMillis());
     }
 
     void giveBack(ConnectedWorker worker, long token) {
@@ -297,7 +278,7 @@ final class AttemptDecider {
                 orphan(offer, Math.min(offer.deadlineMs, resumeByMs), false);
             } else {
                 release(worker, token);
-                interrupt(offer.ref(), offer.run, GONE);
+                lose(offer);
             }
         }
     }
@@ -312,8 +293,13 @@ final class AttemptDecider {
         }
     }
 
+    private void lose(TaskOffer offer) {
+        offer.run.noteEnd(true);
+        interrupt(offer.ref(), offer.run, GONE);
+    }
+
     private void interrupt(Ref ref, StageRun run, String reason) {
-        fail(ref, run, clock.nowMs() - run.dueMs(), reason, AT_ONCE);
+        failures.fail(ref, run, clock.nowMs() - run.dueMs(), reason, AT_ONCE);
     }
 
     /** Forgets the attempts of a pipeline that is removed. */
@@ -335,9 +321,11 @@ final class AttemptDecider {
             if (offer.excused && !offer.run.is(StageRunFlag.REOPENED)) {
                 mark(offer.ref(), Fact.INTERRUPTED);
             } else if (offer.endMs() < offer.deadlineMs) {
-                interrupt(offer.ref(), offer.run, GONE);
+                lose(offer);
             } else {
-                fail(
+                // A worker that pulls holds no connection, so only the time limit shows its loss.
+                offer.run.noteEnd(offer.worker.pulls() || offer.resumeByMs > 0);
+                failures.fail(
                         offer.ref(),
                         offer.run,
                         offer.deadlineMs - offer.run.dueMs(),

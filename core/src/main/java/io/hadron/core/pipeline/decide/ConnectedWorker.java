@@ -29,6 +29,7 @@ public final class ConnectedWorker {
     private final PipelineState state;
     private boolean pulls;
     private long demandedBytes;
+    private @Nullable TaskOffer suspect;
 
     ConnectedWorker(PipelineState state, StageWorkers pool, String name, int window) {
         this.state = state;
@@ -84,11 +85,23 @@ public final class ConnectedWorker {
     }
 
     void hold(TaskOffer offer) {
-        held.put(offer.token, offer);
+        add(offer);
         heldBytes += offer.bytes;
         if (pulls) {
             demandedBytes -= offer.bytes;
             window = demandedBytes > 0 ? window - 1 : 0;
+        }
+    }
+
+    boolean holdsSuspect() {
+        return suspect != null && held.containsKey(suspect.token) && suspect.isLive();
+    }
+
+    /** Keeps an offer, new or resumed. */
+    void add(TaskOffer offer) {
+        held.put(offer.token, offer);
+        if (offer.run.isSuspect()) {
+            suspect = offer;
         }
     }
 

@@ -173,7 +173,10 @@ public sealed interface PipelineInput {
     /** The report that follows a {@link Resume}. */
     enum Purpose {
         ANY,
+        /** A completion or a reject. */
         RESULT,
+        /** A completion, from a client that tells it from a reject. */
+        COMPLETION,
         RETURN
     }
 
@@ -229,7 +232,10 @@ public sealed interface PipelineInput {
             List<ByteBuffer> outputs)
             implements Report {}
 
-    /** Ends the attempt as failed. */
+    /** Notes the outputs that a completion, which follows, has lost to its instance's revision. */
+    record DropOutputs(ConnectedWorker worker, long token, String names) implements Report {}
+
+    /** Ends the attempt without a result. */
     record Fail(ConnectedWorker worker, long token, long tookMs, String reason, RetryChoice retry)
             implements Report {}
 
@@ -293,6 +299,9 @@ public sealed interface PipelineInput {
 
     /** Begins the rules of feature level 16, unless they apply already. */
     record BeginRows() implements PipelineInput {}
+
+    /** Begins the rules of feature level 19, unless they apply already. */
+    record BeginHandlerRules() implements PipelineInput {}
 
     /** See {@link PipelineEntry.Paced}. Only after {@link BeginRows}. */
     record Pace(ObjectId pipeline, int mostRunning) implements PipelineInput {}

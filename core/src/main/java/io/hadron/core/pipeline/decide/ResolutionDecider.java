@@ -79,7 +79,7 @@ record ResolutionDecider(PipelineState state, OpenLogRecord record, MachineClock
         if (run == null || run.state() != State.PARKED) {
             return item < 0 ? "is not parked" : "has no parked item " + item;
         }
-        return instance.before() >= 0 || instance.timeMs() > 0
+        return instance.before() >= 0 || (instance.timeMs() > 0 && !run.instance.hasSleepingTask())
                 ? "has not had its turn yet; retry it"
                 : null;
     }

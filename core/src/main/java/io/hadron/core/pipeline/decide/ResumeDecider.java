@@ -10,6 +10,7 @@ import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.StageRun.State;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets an attempt outlive its channel and its leader: a worker names it, and gets a new offer for
@@ -64,6 +65,32 @@ record ResumeDecider(
                                 || !state.rules().attemptsOutliveWorkers()
                         ? null
                         : pipeline.readTask(input.offset(), worker.stage(), input.item());
+        PipelineStep step = resume(input, run);
+        if (run != null && step.outcome() instanceof PipelineOutcome.Stale) {
+            noteLateResult(input, run);
+        }
+        return step;
+    }
+
+    /** The result is refused, but it proves an effect that no later failure may compensate. */
+    private void noteLateResult(PipelineInput.Resume input, StageRun run) {
+        if (input.purpose() == PipelineInput.Purpose.COMPLETION
+                && state.rules().sparesHealthyWork()
+                && run.number() == input.run()
+                && !run.instance.phase().isEnded()
+                && !run.state().isEnded()
+                && !run.is(StageRunFlag.HAD_EFFECT)
+                && !run.is(StageRunFlag.REJECTED)) {
+            record.decide(
+                    new PipelineEntry.Marked(
+                            input.worker().pool.pipeline.ref(run),
+                            clock.nowMs(),
+                            PipelineEntry.Fact.LATE_RESULT));
+        }
+    }
+
+    private PipelineStep resume(PipelineInput.Resume input, @Nullable StageRun run) {
+        ConnectedWorker worker = input.worker();
         if (run == null
                 || run.number() != input.run()
                 || (run.state() != State.DONE && run.sinceMs() != input.round())
@@ -85,7 +112,8 @@ record ResumeDecider(
         }
         return run.state() == State.PARKED
                         && run.awaitsResult()
-                        && input.purpose() == PipelineInput.Purpose.RESULT
+                        && (input.purpose() == PipelineInput.Purpose.RESULT
+                                || input.purpose() == PipelineInput.Purpose.COMPLETION)
                 ? reopen(worker, worker.pool.pipeline.ref(run))
                 : PipelineStep.STALE;
     }
@@ -115,6 +143,7 @@ record ResumeDecider(
         attempts.forget(old);
         TaskOffer offer = offer(input.worker(), old.run);
         offer.unbegun = returns;
+        offer.lent = old.lent;
         attempts.limit(
                 offer,
                 old.excused ? Math.max(old.deadlineMs, graceEndMs(old.run)) : old.deadlineMs);
@@ -137,7 +166,7 @@ record ResumeDecider(
     private TaskOffer offer(ConnectedWorker worker, StageRun run) {
         TaskOffer offer = new TaskOffer(workerTable.nextToken(), worker, run, clock.nowMs(), 0);
         run.setLease(offer);
-        worker.held.put(offer.token, offer);
+        worker.add(offer);
         return offer;
     }
 

@@ -17,6 +17,16 @@ public sealed interface RetryChoice {
         }
     }
 
+    /** The attempt has had no effect, and does not count. */
+    record Later(long delayMs) implements RetryChoice {}
+
+    /**
+     * The handler has returned a result that cannot be stored, so it must never be compensated.
+     *
+     * @param passing the cause may pass, so the attempts go on; otherwise the stage is parked now
+     */
+    record Unusable(boolean passing) implements RetryChoice {}
+
     /** The stage is given up. */
     record Never() implements RetryChoice {}
 }

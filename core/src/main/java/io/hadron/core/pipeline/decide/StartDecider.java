@@ -59,7 +59,8 @@ record StartDecider(PipelineState state, OpenLogRecord record, MachineClock cloc
                     switch (state.rules()) {
                         case FIRST -> new Upgraded(driverMs, clock.nowMs());
                         case DELAYS -> new PipelineEntry.Safeguarded();
-                        case OUTCOMES, ROWS -> new PipelineEntry.RowsBegun();
+                        case OUTCOMES -> new PipelineEntry.RowsBegun();
+                        case ROWS, HANDLERS -> new PipelineEntry.HandlerRulesBegun();
                     });
         }
     }

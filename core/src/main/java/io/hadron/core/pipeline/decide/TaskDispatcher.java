@@ -30,7 +30,7 @@ final class TaskDispatcher {
 
     private static final long STEAL_CHECK_MS = 500;
 
-    /** A released worker passes at most this many tasks whose keys it cannot build. */
+    /** A worker passes at most this many tasks that do not suit it. */
     private static final int PASSED_TASKS = 1_000;
 
     private final PipelineState state;
@@ -99,14 +99,19 @@ final class TaskDispatcher {
     }
 
     private @Nullable StageRun firstFor(ConnectedWorker worker, StageQueue queue) {
-        if (keys(worker).suits(worker, queue.due().first())) {
+        if (suits(worker, queue.due().first())) {
             return queue.due().first();
         }
         return queue.due().stream()
                 .limit(PASSED_TASKS)
-                .filter(run -> keys(worker).suits(worker, run))
+                .filter(run -> suits(worker, run))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** A worker gets one suspect at a time, so that only the guilty one uses up its attempts. */
+    private boolean suits(ConnectedWorker worker, StageRun run) {
+        return !(run.isSuspect() && worker.holdsSuspect()) && keys(worker).suits(worker, run);
     }
 
     private TaskKeyChooser keys(ConnectedWorker worker) {
@@ -151,6 +156,7 @@ final class TaskDispatcher {
                 run.sinceMs(),
                 run.attempts() + 1,
                 confirm,
+                run.isSuspect(),
                 instance.keyHash,
                 instance.graph(),
                 run.stage(),
@@ -180,8 +186,7 @@ final class TaskDispatcher {
             List<ConnectedWorker> passed = new ArrayList<>(again ? List.of() : offer.passed);
             ConnectedWorker next =
                     idle.stream()
-                            .filter(other ->
-                                    !passed.contains(other) && keys(other).suits(other, offer.run))
+                            .filter(other -> !passed.contains(other) && suits(other, offer.run))
                             .findFirst()
                             .orElse(null);
             if (next != null) {

@@ -17,11 +17,11 @@ record WaitDecider(
     private static final int LIST_BYTES_PER_INSTANCE = 1 << 10;
 
     /**
-     * Logs the distance to the wall clock when it has changed, since waits compute their limits
-     * from it.
+     * Logs the distance to the wall clock when it has changed, since waits and sleeps compute their
+     * ends from it.
      */
     void followClock() {
-        if (state.hasWorkflows()) {
+        if (state.hasWorkflows() || state.rules().sparesHealthyWork()) {
             long aheadMs = wallMs() - clock.nowMs();
             for (PartitionPipeline pipeline : state.pipelines().values()) {
                 if (pipeline.waits.wallAheadMs() != aheadMs) {

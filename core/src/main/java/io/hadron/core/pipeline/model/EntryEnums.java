@@ -28,7 +28,10 @@ public final class EntryEnums {
                     PipelineEntry.Fact.RETURNED,
                     PipelineEntry.Fact.PULLED,
                     PipelineEntry.Fact.REJECTED,
-                    PipelineEntry.Fact.INTERRUPTED);
+                    PipelineEntry.Fact.INTERRUPTED,
+                    PipelineEntry.Fact.MAY_SLEEP,
+                    PipelineEntry.Fact.UNUSABLE_RESULT,
+                    PipelineEntry.Fact.LATE_RESULT);
 
     private EntryEnums() {}
 

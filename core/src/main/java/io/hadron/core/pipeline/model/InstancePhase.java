@@ -4,7 +4,7 @@ package io.hadron.core.pipeline.model;
 public enum InstancePhase {
     /** An earlier instance of the same key is open. */
     BEHIND_KEY,
-    /** The event has a delay that is not over. */
+    /** The event has a delay that is not over, or handlers have postponed all tasks. */
     DELAYED,
     /** The limit on running instances is reached. */
     QUEUED,

@@ -205,7 +205,13 @@ public sealed interface PipelineEntry {
         /** The running attempt had no effect. A {@link GivenUp} follows. */
         REJECTED,
         /** The broker has lost the worker of the running attempt, which is not counted. */
-        INTERRUPTED
+        INTERRUPTED,
+        /** The handler has asked for a delay of at least {@link PipelineLimits#SLEEP_MS}. */
+        MAY_SLEEP,
+        /** The handler of the running attempt has returned a result that cannot be stored. */
+        UNUSABLE_RESULT,
+        /** The handler of an attempt that is over has returned a result. */
+        LATE_RESULT
     }
 
     /** The running attempt has this much time beyond the timeout of its stage. */
@@ -256,4 +262,21 @@ public sealed interface PipelineEntry {
 
     /** The heap holds only this many running instances; 0 = {@code maxParallel} alone counts. */
     record Paced(ObjectId pipeline, int mostRunning) implements OfRows {}
+
+    /** The entries of feature level 19. */
+    sealed interface OfHandlers extends PipelineEntry {}
+
+    /** The rules of feature level 19 apply from here on, also to the open instances. */
+    record HandlerRulesBegun() implements OfHandlers {}
+
+    /**
+     * An attempt has had no effect, and is not counted. The next one is due at {@code dueMs}.
+     *
+     * @param sole no other worker may have begun an attempt that the log lacks
+     */
+    record Postponed(Ref ref, long atMs, long tookMs, String reason, long dueMs, boolean sole)
+            implements OfHandlers {}
+
+    /** The result that follows has had these outputs too, which only a newer revision declares. */
+    record OutputsDropped(Ref ref, long atMs, String names) implements OfHandlers {}
 }

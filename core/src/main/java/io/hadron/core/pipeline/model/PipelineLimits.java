@@ -74,6 +74,9 @@ public final class PipelineLimits {
     /** After an outage a worker has at least this long to report, or to ask for more time. */
     public static final long GRACE_MS = 10_000;
 
+    /** An instance whose handlers have delayed all its tasks by this time gives up its place. */
+    public static final long SLEEP_MS = 10_000;
+
     private PipelineLimits() {}
 
     /** Returns what a task with inputs of this size counts towards {@link #WORKER_BYTES}. */

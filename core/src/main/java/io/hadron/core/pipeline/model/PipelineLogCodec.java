@@ -114,6 +114,7 @@ public final class PipelineLogCodec {
             }
             case PipelineEntry.OfWorkflow e -> WorkflowEntryCodec.write(out, e);
             case PipelineEntry.OutcomeEntry e -> OutcomeEntryCodec.write(out, e);
+            case PipelineEntry.OfHandlers e -> HandlerEntryCodec.write(out, e);
             case EventRoutingEntry e -> EventEntryCodec.write(out, e);
             case CopyEntry e -> CopyEntry.write(out, e);
             case PipelineEntry.KeysChosen e -> {
@@ -247,6 +248,9 @@ public final class PipelineLogCodec {
             case 80 -> new PipelineEntry.RowsBegun();
             case 81 -> new PipelineEntry.Paced(in.readObject(), in.readInt());
             case 82 -> new PipelineEntry.IdsClosed(in.readObject());
+            case HandlerEntryCodec.BEGUN -> new PipelineEntry.HandlerRulesBegun();
+            case HandlerEntryCodec.POSTPONED -> HandlerEntryCodec.readPostponed(in, item);
+            case HandlerEntryCodec.DROPPED -> HandlerEntryCodec.readDropped(in, item);
             default -> WorkflowEntryCodec.read(in, type, item);
         };
     }

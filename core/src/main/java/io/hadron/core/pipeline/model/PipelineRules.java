@@ -15,7 +15,9 @@ public enum PipelineRules {
     OUTCOMES,
 
     /** Feature level 16. Begins with {@link PipelineEntry.RowsBegun}. */
-    ROWS;
+    ROWS,
+    /** Feature level 19. Begins with {@link PipelineEntry.HandlerRulesBegun}. */
+    HANDLERS;
 
     /** Tells whether the entries and snapshot parts of a generation may be written. */
     public boolean isAtLeast(PipelineRules generation) {
@@ -52,5 +54,10 @@ public enum PipelineRules {
      */
     public boolean spillsInstances() {
         return isAtLeast(ROWS);
+    }
+
+    /** A postponed task uses no attempt, and a handler that has returned is never compensated. */
+    public boolean sparesHealthyWork() {
+        return isAtLeast(HANDLERS);
     }
 }

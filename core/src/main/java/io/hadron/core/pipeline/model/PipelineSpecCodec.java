@@ -8,6 +8,7 @@ import io.hadron.core.model.EventRules;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Postponement;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
@@ -27,6 +28,9 @@ public final class PipelineSpecCodec {
     /** The version of a specification that {@linkplain PipelineSpec#needsOutcomes needs} it. */
     private static final int OUTCOMES = 3;
 
+    /** The version of a specification in which a stage has {@code retry.within}. */
+    private static final int WITHIN = 4;
+
     private PipelineSpecCodec() {}
 
     public static byte[] encode(PipelineSpec spec) {
@@ -41,7 +45,10 @@ public final class PipelineSpecCodec {
     }
 
     public static void write(ByteWriter out, PipelineSpec spec) {
-        int version = spec.needsOutcomes() ? OUTCOMES : spec.isWorkflow() ? WORKFLOW : VERSION;
+        int version =
+                spec.stages().stream().anyMatch(StageSpec::hasOwnWithin)
+                        ? WITHIN
+                        : spec.needsOutcomes() ? OUTCOMES : spec.isWorkflow() ? WORKFLOW : VERSION;
         out.writeByte(version);
         out.writeText(spec.input().value());
         ListCodec.write(out, spec.triggers(), out::writeText);
@@ -94,6 +101,9 @@ public final class PipelineSpecCodec {
         if (workflow) {
             writeFlow(out, stage, version >= OUTCOMES);
         }
+        if (version >= WITHIN) {
+            writeTime(out, stage.within());
+        }
     }
 
     private static void writeFlow(ByteWriter out, StageSpec stage, boolean outcomes) {
@@ -119,7 +129,7 @@ public final class PipelineSpecCodec {
 
     public static PipelineSpec read(ByteReader in) {
         int version = in.readByte();
-        if (version < VERSION || version > OUTCOMES) {
+        if (version < VERSION || version > WITHIN) {
             throw new MalformedConsumerDataException("a pipeline of a newer version");
         }
         try {
@@ -131,8 +141,7 @@ public final class PipelineSpecCodec {
                     StartPosition.parse(in.readText()),
                     in.readInt(),
                     optionalName(in.readText()),
-                    ListCodec.read(
-                            in, () -> readStage(in, version >= WORKFLOW, version >= OUTCOMES)),
+                    ListCodec.read(in, () -> readStage(in, version)),
                     version >= WORKFLOW && in.readFlag(),
                     version >= OUTCOMES
                             ? new EventRules(
@@ -147,7 +156,9 @@ public final class PipelineSpecCodec {
         return text.isEmpty() ? null : new ObjectName(text);
     }
 
-    private static StageSpec readStage(ByteReader in, boolean workflow, boolean outcomes) {
+    private static StageSpec readStage(ByteReader in, int version) {
+        boolean workflow = version >= WORKFLOW;
+        boolean outcomes = version >= OUTCOMES;
         return new StageSpec(
                 in.readText(),
                 ListCodec.read(in, in::readText),
@@ -162,7 +173,10 @@ public final class PipelineSpecCodec {
                 outcomes
                         ? ListCodec.read(in, () -> StageSpec.Dependency.parse(in.readText()))
                         : List.of(),
-                outcomes && in.readFlag());
+                outcomes && in.readFlag(),
+                version >= WITHIN
+                        ? Duration.ofMillis(in.readNumber())
+                        : Postponement.DEFAULT_WITHIN);
     }
 
     private static StageSpec.Output readOutput(ByteReader in, boolean workflow) {

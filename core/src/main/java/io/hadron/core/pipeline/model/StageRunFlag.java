@@ -18,7 +18,11 @@ public enum StageRunFlag {
     /** A compensation that runs without an absent input if an operator retries it. */
     WITHHELD(128),
     /** The result came while the run was parked. */
-    REOPENED(256);
+    REOPENED(256),
+    /** See {@link PipelineEntry.Fact#MAY_SLEEP}. From feature level 19 on, like the next one. */
+    MAY_SLEEP(512),
+    /** A handler has returned, but its result was unusable or came too late. */
+    HAD_EFFECT(1024);
 
     public final int bit;
 

@@ -73,6 +73,12 @@ public record TimelineNote(
         /** The broker ended an attempt, which is not counted. */
         INTERRUPTED,
         RESOLVED,
-        REDRIVEN
+        REDRIVEN,
+        /** The handler said "later". The attempt is the number of such answers so far. */
+        POSTPONED,
+        /** The text names outputs that the instance's revision does not declare. */
+        DROPPED,
+        /** An attempt that was over has brought its result. */
+        LATE_RESULT
     }
 }

@@ -29,6 +29,7 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
         run.attempts++;
         run.extraSeconds = 0;
         run.set(StageRunFlag.PULLED, false);
+        run.set(StageRunFlag.MAY_SLEEP, false);
         run.dueMs = entry.atMs();
         run.worker = entry.worker().intern();
         queue.add(run);
@@ -168,6 +169,17 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
             case PULLED -> run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.PULLED, true);
             case REJECTED ->
                     run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.REJECTED, true);
+            case MAY_SLEEP -> {
+                StageRun run = run(pipeline, ref, StageRun.State.READY);
+                run.set(StageRunFlag.MAY_SLEEP, true);
+                new InstanceSleep(pipeline, run.instance).beginIfPostponed(entry.atMs());
+            }
+            case UNUSABLE_RESULT, LATE_RESULT ->
+                    hadEffect(
+                            pipeline,
+                            ref,
+                            entry.atMs(),
+                            entry.fact() == PipelineEntry.Fact.LATE_RESULT);
             case INTERRUPTED ->
                     interrupted(pipeline, run(pipeline, ref, StageRun.State.TAKEN), entry.atMs());
         }
@@ -175,6 +187,10 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
 
     private static void returned(PartitionPipeline pipeline, StageRun run, long atMs) {
         run.set(StageRunFlag.LENT, false);
+        stopIfCancelled(pipeline, run, atMs);
+    }
+
+    private static void stopIfCancelled(PartitionPipeline pipeline, StageRun run, long atMs) {
         if (run.instance.cancels(run.stage)) {
             new WorkflowAdvancer(pipeline, run.instance, atMs).stop(run.stage);
             pipeline.goOn(run.instance, atMs);
@@ -191,12 +207,62 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
         pipeline.change(run, StageRun.State.READY);
     }
 
+    /** The instance may rest, since a late result comes at any time. */
+    private static void hadEffect(PartitionPipeline pipeline, Ref ref, long atMs, boolean late) {
+        StageRun run =
+                Objects.requireNonNull(
+                        pipeline.instance(ref.offset()).task(ref.stage(), ref.item()));
+        run.set(StageRunFlag.HAD_EFFECT, true);
+        run.set(StageRunFlag.TRIED, true);
+        if (late) {
+            pipeline.instances.note(
+                    run.instance, run.note(TimelineNote.Kind.LATE_RESULT, atMs, ""));
+        }
+    }
+
+    void postponed(PartitionPipeline pipeline, PipelineEntry.Postponed entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        StageQueue queue = pipeline.queue(run);
+        queue.remove(run);
+        queue.postponed++;
+        pipeline.instances.note(
+                run.instance,
+                new TimelineNote(
+                        entry.atMs(),
+                        TimelineNote.Kind.POSTPONED,
+                        run.stage,
+                        run.instance.postponements(run.stage) + 1,
+                        entry.tookMs(),
+                        run.worker,
+                        entry.reason(),
+                        run.item));
+        // No attempt that is not counted can be resumed from here on, but its doubt stays.
+        if (!entry.sole()) {
+            run.set(StageRunFlag.TRIED, true);
+        }
+        run.set(StageRunFlag.LENT, false);
+        run.set(StageRunFlag.INTERRUPTED, false);
+        run.attempts--;
+        run.sinceMs++;
+        run.state = StageRun.State.READY;
+        run.dueMs = entry.dueMs();
+        queue.add(run);
+        stopIfCancelled(pipeline, run, entry.atMs());
+    }
+
+    void dropped(PartitionPipeline pipeline, PipelineEntry.OutputsDropped entry) {
+        StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        pipeline.instances.note(
+                run.instance, run.ended(TimelineNote.Kind.DROPPED, entry.atMs(), 0, entry.names()));
+    }
+
     void extended(PartitionPipeline pipeline, PipelineEntry.Extended entry) {
         run(pipeline, entry.ref(), StageRun.State.TAKEN).extraSeconds = entry.seconds();
     }
 
     void reopened(PartitionPipeline pipeline, PipelineEntry.Reopened entry) {
         PipelineInstance instance = pipeline.instance(entry.ref().offset());
+        new InstanceSleep(pipeline, instance).interrupt();
         pipeline.instances.move(instance, InstancePhase.RUNNING);
         StageRun run = run(pipeline, entry.ref(), StageRun.State.PARKED);
         pipeline.change(run, StageRun.State.TAKEN);

@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.state;
 
+import io.hadron.core.pipeline.model.StageRunFlag;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +11,7 @@ public final class FanOutStageRun extends StageRun {
             List.of(
                     State.TAKEN,
                     State.READY,
+                    State.SLEEPING,
                     State.PENDING,
                     State.PARKED,
                     State.FAILED,
@@ -47,6 +49,16 @@ public final class FanOutStageRun extends StageRun {
     @Override
     public boolean gives(int output) {
         return state == State.DONE || has(State.DONE);
+    }
+
+    @Override
+    boolean hasMarked(StageRunFlag mark) {
+        for (StageRun task : items) {
+            if (task.is(mark)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public int count(State wanted) {

@@ -92,6 +92,12 @@ record InstanceSpiller(PartitionPipeline pipeline) {
                 .forEach(queue ->
                         PipelineLogCodec.numbers(
                                 out, queue.parked, queue.uncertain, queue.awaiting));
+        if (pipeline.rules.sparesHealthyWork()) {
+            pipeline.stages
+                    .values()
+                    .forEach(queue ->
+                            PipelineLogCodec.numbers(out, queue.postponed, queue.sleeping));
+        }
         if (pipeline.following != null) {
             pipeline.following.writeRows(out);
         }
@@ -105,6 +111,12 @@ record InstanceSpiller(PartitionPipeline pipeline) {
             queue.parked = in.readInt();
             queue.uncertain = in.readInt();
             queue.awaiting = in.readInt();
+        }
+        if (pipeline.rules.sparesHealthyWork()) {
+            for (StageQueue queue : pipeline.stages.values()) {
+                queue.postponed = in.readNumber();
+                queue.sleeping = in.readInt();
+            }
         }
         if (pipeline.following != null) {
             pipeline.following.readRows(in);

@@ -114,7 +114,7 @@ public final class InstanceTable {
         return resident.size() - history.size();
     }
 
-    int queued() {
+    public int queued() {
         return queued.size() + (int) rows.queued.count();
     }
 

@@ -134,11 +134,13 @@ public final class OrderApplier {
     private void compensate() {
         note(TimelineNote.Kind.COMPENSATING, TimelineNote.NO_STAGE, 0);
         instance.requireFlow().cancelling = true;
+        // The stops below may leave no task by which the instance is known to sleep.
+        new InstanceSleep(pipeline, instance).interrupt();
         WorkflowAdvancer step = new WorkflowAdvancer(pipeline, instance, entry.atMs());
         instance.graph.flow.order.stream().filter(instance::cancels).forEach(step::stop);
         // The compensation must not wait for a long back-off of the stage whose outcome it needs.
         for (StageRun task : instance.tasks()) {
-            if (task.state == StageRun.State.READY
+            if ((task.state == StageRun.State.READY || task.state == StageRun.State.SLEEPING)
                     && task.dueMs > entry.atMs()
                     && instance.cancels(task.stage)) {
                 pipeline.queue(task).remove(task);

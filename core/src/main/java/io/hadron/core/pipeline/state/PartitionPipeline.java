@@ -279,6 +279,7 @@ public final class PartitionPipeline {
         if (instance.phase == InstancePhase.RUNNING) {
             advance(instance, atMs);
         } else if (!instance.phase.isEnded()) {
+            new InstanceSleep(this, instance).interrupt();
             instances.admit(instance);
         }
     }
@@ -288,10 +289,20 @@ public final class PartitionPipeline {
      * instance if no stage is left to run.
      */
     void advance(PipelineInstance instance, long atMs) {
+        if (instance.hasSleepingTask()) {
+            new InstanceSleep(this, instance).end();
+        }
         if (instance.flow != null) {
             new WorkflowAdvancer(this, instance, atMs).advance();
-            return;
+        } else {
+            advancePlain(instance, atMs);
         }
+        if (instance.phase == InstancePhase.RUNNING && instance.maySleep()) {
+            new InstanceSleep(this, instance).beginIfPostponed(atMs);
+        }
+    }
+
+    private void advancePlain(PipelineInstance instance, long atMs) {
         boolean active = false;
         for (int stage = 0; stage < instance.runs.length; stage++) {
             if (instance.canBegin(stage)) {

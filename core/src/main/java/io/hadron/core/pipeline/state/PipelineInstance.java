@@ -4,6 +4,7 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,7 +52,9 @@ public final class PipelineInstance {
     short hops;
     long startedMs;
 
-    /** The end of the event's delay, or 0; for an ended instance, the time of its end. */
+    /**
+     * The end of the event's delay or of a sleep, or 0; for an ended instance, the time of its end.
+     */
     long timeMs;
 
     /**
@@ -133,6 +136,36 @@ public final class PipelineInstance {
         return false;
     }
 
+    /** Tells whether the instance has slept, and has not run since. It must be unpacked. */
+    public boolean hasSleepingTask() {
+        for (StageRun each : runs) {
+            if (each != null && each.has(StageRun.State.SLEEPING)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Tells whether a handler has asked for a long delay. It allocates nothing. */
+    boolean maySleep() {
+        for (StageRun each : runs) {
+            if (each != null && each.hasMarked(StageRunFlag.MAY_SLEEP)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Tells whether only feature level 19 knows a part of this unpacked instance. */
+    public boolean needsHandlerRules() {
+        return Arrays.stream(notes)
+                        .anyMatch(note -> note.kind().compareTo(TimelineNote.Kind.POSTPONED) >= 0)
+                || tasks().stream()
+                        .anyMatch(task ->
+                                task.is(StageRunFlag.MAY_SLEEP)
+                                        || task.is(StageRunFlag.HAD_EFFECT));
+    }
+
     public WorkflowState requireFlow() {
         return Objects.requireNonNull(flow);
     }
@@ -172,7 +205,8 @@ public final class PipelineInstance {
 
     /** Tells whether the instance has begun, and has something that a cancellation must undo. */
     public boolean canCompensate() {
-        return (!graph.flow.recovering.isEmpty()
+        return flow != null
+                && (!graph.flow.recovering.isEmpty()
                         || tasks().stream().anyMatch(StageRun::awaitsResult))
                 && !truncated
                 && !tasks().isEmpty();
@@ -282,7 +316,12 @@ public final class PipelineInstance {
     }
 
     void note(TimelineNote note) {
-        int dropped = note.kind() == TimelineNote.Kind.FAILED ? surplusFailure(note.stage()) : -1;
+        int dropped =
+                note.kind() == TimelineNote.Kind.FAILED
+                        ? surplusFailure(note.stage())
+                        : note.kind() == TimelineNote.Kind.POSTPONED && note.attempt() > 2
+                                ? lastPostponement(note.stage())
+                                : -1;
         if (dropped < 0 && notes.length >= runs.length + EXTRA_NOTES) {
             dropped = oldestExpendable();
         }
@@ -302,7 +341,7 @@ public final class PipelineInstance {
         int found = 0;
         int second = -1;
         for (int i = notes.length - 1; i >= 0; i--) {
-            if (notes[i].stage() == stage) {
+            if (notes[i].stage() == stage && notes[i].kind() != TimelineNote.Kind.POSTPONED) {
                 if (notes[i].kind() != TimelineNote.Kind.FAILED) {
                     break;
                 }
@@ -311,6 +350,21 @@ public final class PipelineInstance {
             }
         }
         return found >= KEPT_FAILURES ? second : -1;
+    }
+
+    /** Returns how often the tasks of a stage have been postponed. */
+    int postponements(int stage) {
+        int last = lastPostponement(stage);
+        return last < 0 ? 0 : notes[last].attempt();
+    }
+
+    private int lastPostponement(int stage) {
+        int i = notes.length - 1;
+        while (i >= 0
+                && (notes[i].stage() != stage || notes[i].kind() != TimelineNote.Kind.POSTPONED)) {
+            i--;
+        }
+        return i;
     }
 
     private int oldestExpendable() {

@@ -54,16 +54,18 @@ public final class PipelineSnapshotReader {
     private PipelineState read() {
         int version = in.readInt();
         state.rules =
-                version >= PipelineSnapshotWriter.ROWS
-                        ? PipelineRules.ROWS
-                        : version >= PipelineSnapshotWriter.SAFEGUARDED
-                                ? PipelineRules.OUTCOMES
-                                : version >= PipelineSnapshotWriter.UPGRADED
-                                        ? PipelineRules.DELAYS
-                                        : PipelineRules.FIRST;
+                version >= PipelineSnapshotWriter.HANDLERS
+                        ? PipelineRules.HANDLERS
+                        : version >= PipelineSnapshotWriter.ROWS
+                                ? PipelineRules.ROWS
+                                : version >= PipelineSnapshotWriter.SAFEGUARDED
+                                        ? PipelineRules.OUTCOMES
+                                        : version >= PipelineSnapshotWriter.UPGRADED
+                                                ? PipelineRules.DELAYS
+                                                : PipelineRules.FIRST;
         state.identified = version >= PipelineSnapshotWriter.IDENTIFIED;
         flowParts = version >= PipelineSnapshotWriter.WORKFLOWS;
-        if (version < PipelineSnapshotWriter.VERSION || version > PipelineSnapshotWriter.ROWS) {
+        if (version < PipelineSnapshotWriter.VERSION || version > PipelineSnapshotWriter.HANDLERS) {
             throw new MalformedConsumerDataException("a snapshot of pipelines of a newer version");
         }
         state.term = in.readNumber();

@@ -39,6 +39,9 @@ public final class PipelineSnapshotWriter {
     /** The version after {@code PipelineEntry.RowsBegun}. It is valid only with its rows. */
     static final int ROWS = 7;
 
+    /** The version after {@code PipelineEntry.HandlerRulesBegun}. */
+    static final int HANDLERS = 8;
+
     /** A text is written once and then named by its number. This many texts are remembered. */
     static final int TEXTS = 10_000;
 
@@ -72,7 +75,7 @@ public final class PipelineSnapshotWriter {
                 out,
                 withOutcomes
                         ? (state.rules.spillsInstances()
-                                ? ROWS
+                                ? (state.rules.sparesHealthyWork() ? HANDLERS : ROWS)
                                 : identified ? IDENTIFIED : SAFEGUARDED)
                         : workflows
                                 ? WORKFLOWS

@@ -123,6 +123,12 @@ public final class PipelineState {
             case Upgraded e -> upgraded(e);
             case PipelineEntry.Safeguarded _ -> safeguarded();
             case PipelineEntry.RowsBegun _ -> rowsBegun();
+            case PipelineEntry.HandlerRulesBegun _ ->
+                    raiseRules(PipelineRules.ROWS, PipelineRules.HANDLERS);
+            case PipelineEntry.Postponed e ->
+                    change(e.ref().pipeline(), e.atMs(), p -> attempts.postponed(p, e));
+            case PipelineEntry.OutputsDropped e ->
+                    change(e.ref().pipeline(), e.atMs(), p -> attempts.dropped(p, e));
             case PipelineEntry.Paced e -> {
                 requireRules(PipelineRules.ROWS, "a pace");
                 require(e.pipeline()).mostRunning = e.mostRunning();

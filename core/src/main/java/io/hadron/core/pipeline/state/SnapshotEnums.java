@@ -30,7 +30,8 @@ public final class SnapshotEnums {
                     StageRun.State.PENDING,
                     StageRun.State.WAITING,
                     StageRun.State.FAILED,
-                    StageRun.State.STOPPED);
+                    StageRun.State.STOPPED,
+                    StageRun.State.SLEEPING);
     static final List<TimelineNote.Kind> KINDS =
             List.of(
                     TimelineNote.Kind.DONE,
@@ -46,7 +47,10 @@ public final class SnapshotEnums {
                     TimelineNote.Kind.REVISED,
                     TimelineNote.Kind.INTERRUPTED,
                     TimelineNote.Kind.RESOLVED,
-                    TimelineNote.Kind.REDRIVEN);
+                    TimelineNote.Kind.REDRIVEN,
+                    TimelineNote.Kind.POSTPONED,
+                    TimelineNote.Kind.DROPPED,
+                    TimelineNote.Kind.LATE_RESULT);
     static final List<PartitionPipeline.Count> COUNTS =
             List.of(
                     PartitionPipeline.Count.STARTED,

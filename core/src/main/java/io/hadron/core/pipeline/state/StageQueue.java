@@ -26,10 +26,15 @@ public final class StageQueue {
     int awaiting;
     long skipped;
 
+    /** The attempts that have ended with "later". */
+    long postponed;
+
+    int sleeping;
+
     /** Parked runs that may have had their effect. */
     int uncertain;
 
-    /** Active and parked runs outside workflows. The heap of their instances lacks them. */
+    /** Unfinished runs outside workflows. The heap of their instances lacks them. */
     int plainRuns;
 
     public NavigableSet<StageRun> due() {
@@ -64,6 +69,14 @@ public final class StageQueue {
         return skipped;
     }
 
+    public long postponed() {
+        return postponed;
+    }
+
+    public int sleeping() {
+        return sleeping;
+    }
+
     public int uncertain() {
         return uncertain;
     }
@@ -85,6 +98,7 @@ public final class StageQueue {
         }
         active += run.isActive() ? 1 : 0;
         plainRuns += plainRuns(run);
+        sleeping += run.state == StageRun.State.SLEEPING ? 1 : 0;
         awaiting += run.state == StageRun.State.WAITING ? 1 : 0;
         parked += run.state == StageRun.State.PARKED ? 1 : 0;
         uncertain += isParkedUncertain(run) ? 1 : 0;
@@ -98,7 +112,10 @@ public final class StageQueue {
     }
 
     static int plainRuns(StageRun run) {
-        return run.instance.flow == null && (run.isActive() || run.state == StageRun.State.PARKED)
+        return run.instance.flow == null
+                        && (run.isActive()
+                                || run.state == StageRun.State.PARKED
+                                || run.state == StageRun.State.SLEEPING)
                 ? 1
                 : 0;
     }
@@ -119,6 +136,7 @@ public final class StageQueue {
         run.lease = null;
         active -= run.isActive() ? 1 : 0;
         plainRuns -= plainRuns(run);
+        sleeping -= run.state == StageRun.State.SLEEPING ? 1 : 0;
         awaiting -= run.state == StageRun.State.WAITING ? 1 : 0;
         parked -= run.state == StageRun.State.PARKED ? 1 : 0;
         uncertain -= isParkedUncertain(run) ? 1 : 0;

@@ -26,6 +26,8 @@ public sealed class StageRun permits FanOutStageRun {
         /** Given up, and left to the stages with {@code onFailure}. */
         FAILED,
         STOPPED,
+        /** Ready, while its instance has given up its place. See {@link InstanceSleep}. */
+        SLEEPING,
         /** Only derived, by {@link DerivedStageStates}. */
         SKIPPED;
 
@@ -59,7 +61,10 @@ public sealed class StageRun permits FanOutStageRun {
     /** The run of the instance in which the stage became ready. */
     int number;
 
-    /** When the stage became ready. */
+    /**
+     * When the stage became ready. Workers name an attempt by this time and its number. An attempt
+     * after a postponed one repeats the number, so each postponement adds a millisecond here.
+     */
     long sinceMs;
 
     /**
@@ -78,6 +83,9 @@ public sealed class StageRun permits FanOutStageRun {
     @Nullable Lease lease;
 
     boolean offeredBefore;
+
+    /** The attempts in a row whose worker this leader has lost. Not stored either. */
+    private byte losses;
 
     /** Stands for the offer of a run to a worker. Each entry about the run ends it. */
     public interface Lease {}
@@ -176,6 +184,21 @@ public sealed class StageRun permits FanOutStageRun {
         offeredBefore = true;
     }
 
+    /** Notes whether an attempt has ended with the loss of its worker. */
+    public void noteEnd(boolean lost) {
+        losses = (byte) (lost ? Math.min(losses + 1, 2) : 0);
+    }
+
+    /**
+     * Tells whether the task may be the one that kills its workers. A single loss is an ordinary
+     * crash, after which all tasks should return at once, unless the next attempt is the last.
+     */
+    public boolean isSuspect() {
+        return losses > 1
+                || (losses > 0
+                        && attempts + (state == State.TAKEN ? 0 : 1) >= spec().maxAttempts());
+    }
+
     public StageSpec spec() {
         return instance.graph.stage(stage);
     }
@@ -213,13 +236,17 @@ public sealed class StageRun permits FanOutStageRun {
     /** Tells whether only a definite result ends the run, even after its last attempt. */
     public boolean awaitsResult() {
         return isUncertain()
-                && (spec().parksUnknown() || (instance.cancels(stage) && needsOutcome()));
+                && (spec().parksUnknown()
+                        || is(StageRunFlag.HAD_EFFECT)
+                        || (instance.cancels(stage) && needsOutcome()));
     }
 
     /** Returns the marks that outlast a retry. */
     char lastingMarks() {
         return (char)
-                ((isUncertain() ? StageRunFlag.TRIED.bit : 0)
+                ((isUncertain()
+                                ? StageRunFlag.TRIED.bit | (marks & StageRunFlag.HAD_EFFECT.bit)
+                                : 0)
                         | (marks & StageRunFlag.WITHHELD.bit));
     }
 
@@ -246,6 +273,11 @@ public sealed class StageRun permits FanOutStageRun {
     /** Tells whether one of the {@link #tasks} has a state. */
     public boolean has(State wanted) {
         return state == wanted;
+    }
+
+    /** Tells whether one of the {@link #tasks} has a flag. */
+    boolean hasMarked(StageRunFlag mark) {
+        return is(mark);
     }
 
     /** Tells whether later stages get the output. A list may be present and empty. */

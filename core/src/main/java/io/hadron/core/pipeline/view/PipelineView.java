@@ -50,6 +50,7 @@ public final class PipelineView {
      * @param oldestMs when the oldest unfinished run became ready; 0 = there is none
      * @param isWait the stage takes no worker
      * @param awaiting waits that have begun
+     * @param postponed attempts that have ended with "later"
      */
     public record Stage(
             String name,
@@ -63,7 +64,8 @@ public final class PipelineView {
             List<String> workers,
             boolean isWait,
             int awaiting,
-            long skipped) {}
+            long skipped,
+            long postponed) {}
 
     /**
      * The numbers that only workflows have.
@@ -152,7 +154,7 @@ public final class PipelineView {
         long active = 0;
         long taken = 0;
         for (StageQueue queue : pipeline.stages().values()) {
-            active += queue.active();
+            active += queue.active() + queue.sleeping();
             taken += queue.inFlight();
         }
         Set<QualifiedName> streams = new TreeSet<>();
@@ -202,6 +204,11 @@ public final class PipelineView {
     /** Returns a stage whose workers are all too old for the key of its next task, or null. */
     public @Nullable String unservedStage() {
         return workerTable.unservedStage(pipeline);
+    }
+
+    /** Tells whether instances wait for a place. */
+    public boolean hasQueued() {
+        return pipeline.instances.queued() > 0;
     }
 
     /** Returns how many more events may start instances now. */
@@ -328,7 +335,7 @@ public final class PipelineView {
         graph().spec().stages().forEach(stage -> names.add(stage.name()));
         pipeline.stages()
                 .forEach((name, queue) -> {
-                    if (queue.active() + queue.parked() + queue.awaiting() > 0) {
+                    if (queue.active() + queue.parked() + queue.awaiting() + queue.sleeping() > 0) {
                         names.add(name);
                     }
                 });
@@ -345,11 +352,11 @@ public final class PipelineView {
                         queue.due().stream().limit(SCANNED),
                         queue.later().descendingSet().stream().limit(SCANNED));
         long oldestMs = Stream.concat(held, queued).mapToLong(run -> run.sinceMs()).min().orElse(0);
-        int waiting = queue.due().size() + queue.later().size();
+        int backingOff = queue.later().size() + queue.sleeping();
         return new Stage(
                 name,
-                waiting,
-                queue.later().size(),
+                queue.due().size() + backingOff,
+                backingOff,
                 queue.inFlight(),
                 queue.parked(),
                 queue.done(),
@@ -358,7 +365,8 @@ public final class PipelineView {
                 workerTable.names(pipeline.id, name),
                 queue.active() == 0 && isWait(name),
                 queue.awaiting(),
-                queue.skipped());
+                queue.skipped(),
+                queue.postponed());
     }
 
     private boolean isWait(String name) {

@@ -12,10 +12,12 @@ import io.hadron.core.pipeline.state.OutputLane;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.StageQueue;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,37 @@ public final class PipelinesView {
         return pipeline == null ? null : new PipelineView(pipeline, state.outputs, workerTable);
     }
 
+    /** Tells whether the rules of feature level 19 apply. */
+    public boolean sparesHealthyWork() {
+        return state.rules().sparesHealthyWork();
+    }
+
+    /** Tells whether a revision after that of a task declares an output for its stage. */
+    public boolean isDeclaredLater(Held held, String output) {
+        PartitionPipeline pipeline = state.require(held.ref().pipeline());
+        long own = pipeline.instances.require(held.ref().offset()).graph().revision();
+        return pipeline.graphs().values().stream()
+                .filter(graph -> graph.revision() > own || graph.equals(pipeline.graph()))
+                .flatMap(graph -> graph.spec().stages().stream())
+                .anyMatch(stage ->
+                        stage.name().equals(held.spec().name()) && stage.outputIndex(output) >= 0);
+    }
+
+    /** Returns a stage if all places are taken, and all tasks back off beyond a time; or null. */
+    public @Nullable String stageThatBacksOff(ObjectId id, long beyondMs) {
+        PartitionPipeline pipeline = state.require(id);
+        String found = null;
+        for (Map.Entry<String, StageQueue> stage : pipeline.stages().entrySet()) {
+            StageQueue queue = stage.getValue();
+            if (queue.active() > queue.later().size()
+                    || (queue.active() > 0 && queue.later().first().dueMs() <= beyondMs)) {
+                return null;
+            }
+            found = queue.active() > 0 ? stage.getKey() : found;
+        }
+        return pipeline.instances.running() >= pipeline.graph().spec().maxParallel() ? found : null;
+    }
+
     /** Returns the limit that the outputs of a task of a workflow would exceed, or null. */
     public @Nullable String excess(Held held, List<PipelineEntry.Piece> pieces) {
         Ref ref = held.ref();
@@ -86,6 +119,20 @@ public final class PipelinesView {
     /** Returns the number of tasks whose end the workers have not reported. */
     public int heldTasks() {
         return workerTable.heldTasks();
+    }
+
+    /** Returns the number of due tasks that wait for a connected worker to ask. */
+    public int tasksForWorkers() {
+        int count = 0;
+        for (PartitionPipeline pipeline : state.pipelines().values()) {
+            for (Map.Entry<String, StageQueue> stage : pipeline.stages().entrySet()) {
+                count +=
+                        workerTable.names(pipeline.id, stage.getKey()).isEmpty()
+                                ? 0
+                                : stage.getValue().due().size();
+            }
+        }
+        return count;
     }
 
     public boolean hasOutputs() {

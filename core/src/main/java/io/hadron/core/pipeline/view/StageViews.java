@@ -27,7 +27,7 @@ record StageViews(PipelineInstance instance, DerivedStageStates states) {
         StageState state =
                 switch (states.of(index)) {
                     case PENDING -> StageState.PENDING;
-                    case READY -> StageState.READY;
+                    case READY, SLEEPING -> StageState.READY;
                     case TAKEN -> StageState.RUNNING;
                     case PARKED -> StageState.PARKED;
                     case DONE -> StageState.DONE;
@@ -65,7 +65,9 @@ record StageViews(PipelineInstance instance, DerivedStageStates states) {
                 spec.name(),
                 state,
                 task.attempts(),
-                task.isActive() || task.state() == State.WAITING ? task.dueMs() : 0,
+                task.isActive() || task.state() == State.WAITING || task.state() == State.SLEEPING
+                        ? task.dueMs()
+                        : 0,
                 task.worker(),
                 List.of(),
                 places(run),

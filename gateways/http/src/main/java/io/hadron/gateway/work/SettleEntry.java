@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param reply the answer to a request
  * @param fail the attempt has failed for this reason; the back-off gives the delay
  * @param retryAfter the attempt has failed; the next one comes after this time, such as 30s
- * @param reason the reason for retryAfter
+ * @param later the attempt has had no effect, and does not count; the next one comes after this
+ *     time
+ * @param unusable the work is done, but its result cannot be sent, for this reason; a task is
+ *     parked
+ * @param reason the reason for retryAfter or later
  * @param reject no further attempt can succeed, for this reason
  * @param extend the work needs this much more time, such as 30s
  */
@@ -33,6 +37,8 @@ record SettleEntry(
         @Absent @Nullable NewRecord reply,
         @Absent @Nullable String fail,
         @Absent @Nullable String retryAfter,
+        @Absent @Nullable String later,
+        @Absent @Nullable String unusable,
         @Absent @Nullable String reason,
         @Absent @Nullable String reject,
         @Absent @Nullable String extend) {

@@ -130,7 +130,7 @@ record SettleResult(
                 error.code().name(),
                 Outcome.DEFINITE,
                 error.fault().message(),
-                "The attempt has failed. " + error.advice());
+                "The attempt has ended without a result. " + error.advice());
     }
 
     /** The request to the ticket's node has failed. */

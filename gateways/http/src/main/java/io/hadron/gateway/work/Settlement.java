@@ -31,7 +31,17 @@ record Settlement(String ticket, @Nullable String taskKey, Verdict verdict, Char
     private static final long MAX_MEMORY = 29 << 20;
 
     private static final List<String> VERDICTS =
-            List.of("ack", "outputs", "notices", "reply", "fail", "retryAfter", "reject", "extend");
+            List.of(
+                    "ack",
+                    "outputs",
+                    "notices",
+                    "reply",
+                    "fail",
+                    "retryAfter",
+                    "later",
+                    "unusable",
+                    "reject",
+                    "extend");
 
     /**
      * Checks a whole body.

@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -193,6 +194,14 @@ final class Tickets {
                                 extend(time).thenApply(_ -> extended());
                         case Verdict.Result(StageOutcome.Reject reject) ->
                                 ok(claim.reject(reject.reason()));
+                        case Verdict.Result(StageOutcome.RetryLater retry) when retry.isLater() ->
+                                ok(
+                                        claim.later(
+                                                Objects.requireNonNull(retry.delay()),
+                                                retry.reason()));
+                        case Verdict.Result(StageOutcome.RetryLater retry)
+                                when retry.isUnusable() ->
+                                ok(claim.unusable(retry.reason()));
                         case Verdict.Result(StageOutcome.RetryLater retry) ->
                                 ok(claim.retry(retry.delay(), retry.reason()));
                         case Verdict.Result(StageOutcome.Done done) ->

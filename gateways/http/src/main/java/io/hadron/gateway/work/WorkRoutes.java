@@ -85,7 +85,7 @@ public final class WorkRoutes implements AutoCloseable {
                 Route.post("/settle", "Settles tickets of any node.")
                         .listBody(
                                 SettleEntry.class,
-                                "An array of objects, each with a ticket and one of ack, outputs, reply, fail, retryAfter, reject and extend.")
+                                "An array of objects, each with a ticket and one of ack, outputs, reply, fail, retryAfter, later, unusable, reject and extend.")
                         .answersList(SettleResult.class, this::settle));
     }
 

@@ -28,9 +28,10 @@ class TaskReceiveTest {
                 .isEqualTo("INVALID_REQUEST");
         assertThat(shop.settle(task, "'retryAfter':'1ms','reason':'busy'")).isEqualTo("OK");
         assertThat(shop.settle(shop.one(shop.stage()), ACK)).isEqualTo("OUTPUTS_MISMATCH");
+        shop.admin().pipelines().retry(shop.name("fulfil"), task.get("instance").asText());
 
         JsonNode third = shop.one(shop.stage());
-        assertThat(third.get("attempt").asInt()).isEqualTo(3);
+        assertThat(third.get("idempotencyKey")).isEqualTo(task.get("idempotencyKey"));
         assertThat(
                         shop.settle(
                                 third,

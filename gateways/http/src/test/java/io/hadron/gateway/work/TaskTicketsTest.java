@@ -122,7 +122,7 @@ class TaskTicketsTest {
     @Test
     void onlyARejectIsACertainCause() {
         Shop shop = once(Shop.open("", ""));
-        for (String verdict : List.of("'fail':'no answer'", ACK, "'reject':'no card'")) {
+        for (String verdict : List.of("'fail':'no answer'", "'reject':'no card'")) {
             shop.publish("a");
             JsonNode task = shop.one(shop.stage());
             shop.settle(task, verdict);

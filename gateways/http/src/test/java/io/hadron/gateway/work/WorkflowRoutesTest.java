@@ -88,6 +88,7 @@ class WorkflowRoutesTest {
                         "'outputs':{'items':{'value':1}}",
                         "'outputs':{'items':[],'suspect':[]}")) {
             assertThat(shop.settle(charge, wrong)).isEqualTo("OUTPUTS_MISMATCH");
+            shop.admin().pipelines().retry(shop.name("fulfil"), id);
             charge = task("charge");
         }
         settle(charge, items(0));

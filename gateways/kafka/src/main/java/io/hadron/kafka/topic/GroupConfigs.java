@@ -126,7 +126,9 @@ public record GroupConfigs(Map<String, String> stored) {
                 spec.start(),
                 spec.openTransactions(),
                 spec.onFailure(),
-                spec.mirror());
+                spec.mirror(),
+                spec.types(),
+                spec.laterWithin());
     }
 
     /** Refuses values that no native group can have, with an {@code ApiException}. */

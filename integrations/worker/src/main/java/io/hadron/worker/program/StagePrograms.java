@@ -7,6 +7,7 @@ import io.hadron.client.StageTask;
 import io.hadron.core.model.StageSpec;
 import io.hadron.operations.data.EventSource;
 import io.hadron.operations.pipeline.TaskLines;
+import io.hadron.operations.pipeline.UnusableResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -82,6 +83,7 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
         Program known = idleProgram();
         Program program = known != null ? known : start();
         String failure;
+        boolean returned = false;
         try {
             Result result = run(program, task);
             if (result.reusable) {
@@ -91,6 +93,9 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
             return result.outcome;
         } catch (TimeoutException e) {
             failure = "the program was stopped after its time limit";
+        } catch (UnusableResult e) {
+            failure = String.valueOf(e.getMessage());
+            returned = true;
         } catch (IllegalArgumentException | HadronException e) {
             failure = String.valueOf(e.getMessage());
         } finally {
@@ -104,9 +109,9 @@ public final class StagePrograms implements StageHandler, AutoCloseable {
                         + " for "
                         + (task.hasItem() ? "item " + task.index() + " of " : "")
                         + task.instance()
-                        + " failed: "
+                        + (returned ? " has an unusable result: " : " failed: ")
                         + failure.replaceAll("\\p{Cc}", " "));
-        return StageOutcome.retryLater(failure);
+        return returned ? StageOutcome.unusable(failure) : StageOutcome.retryLater(failure);
     }
 
     private @Nullable Program idleProgram() {

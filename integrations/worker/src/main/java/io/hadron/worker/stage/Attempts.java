@@ -40,8 +40,13 @@ final class Attempts implements StageHandler {
                 scope.activity().progressed(1);
                 yield done;
             }
+            case StageOutcome.RetryLater retry when retry.isLater() -> {
+                scope.activity().count("postponed", 1);
+                yield retry.withReason(scope.scrub(retry.reason()));
+            }
             case StageOutcome.RetryLater retry ->
-                    new StageOutcome.RetryLater(retry.delay(), noted("retried", retry.reason()));
+                    retry.withReason(
+                            noted(retry.isUnusable() ? "parked" : "retried", retry.reason()));
             case StageOutcome.Reject reject ->
                     StageOutcome.reject(noted("rejected", reject.reason()));
         };
@@ -53,8 +58,9 @@ final class Attempts implements StageHandler {
         }
         try {
             context.permit();
-            return Objects.requireNonNull(
-                    Permits.prepaid(() -> handler.handle(task)), "the handler returned null");
+            return Objects.requireNonNullElse(
+                    Permits.prepaid(() -> handler.handle(task)),
+                    StageOutcome.unusable("the handler returned null"));
         } catch (Unusable e) {
             unusable = e;
             return StageOutcome.retryLater(scope.describe(e));

@@ -96,6 +96,8 @@ class PipelinesTest {
                         "pipeline",
                         "stage",
                         "instance",
+                        "revision",
+                        "declaredOutputs",
                         "attempt",
                         "idempotencyKey",
                         "deadline",
