@@ -190,8 +190,10 @@ public record SimulationOptions(
 
     /** Uses dice of its own, so that a seed has the same faults with both kinds. */
     private boolean isDense() {
-        if (load == Load.WORKFLOWS || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_12) {
-            return false; // feature level 12 has no dense streams
+        if (load == Load.WORKFLOWS
+                || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_12
+                || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_18) {
+            return false; // a run with dense streams is founded at the newest level
         }
         return bug.needsDenseOffsets()
                 || offsets == OffsetKind.DENSE

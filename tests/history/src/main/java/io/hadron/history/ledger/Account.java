@@ -16,6 +16,12 @@ final class Account {
     final Set<Work> declined = new LinkedHashSet<>();
     final Map<Work, Integer> givenUp = new LinkedHashMap<>();
 
+    /** The works that have met an ordinary day, which is no reason to fail. */
+    final Set<Work> healthy = new LinkedHashSet<>();
+
+    final Set<Work> unusable = new LinkedHashSet<>();
+    final Set<Work> returned = new LinkedHashSet<>();
+
     /** The type of each event that must arrive, by its id. */
     final Map<String, String> owed = new LinkedHashMap<>();
 
@@ -70,19 +76,24 @@ final class Account {
         }
         givenUp.forEach((work, attempts) -> {
             int failed = mishaps.getOrDefault(work, 0);
-            if (failed < attempts && !declined.contains(work)) {
+            if (failed < attempts && !declined.contains(work) && !unusable.contains(work)) {
                 breach.accept(
-                        Promise.W4,
+                        healthy.contains(work) ? Promise.H1 : Promise.W4,
                         "was given up at %s, where only %d of %d attempts failed"
                                 .formatted(work.step(), failed, attempts));
             }
         });
-        boolean smooth = placed && mishaps.isEmpty() && declined.isEmpty() && missed.isEmpty();
+        boolean smooth =
+                placed
+                        && mishaps.isEmpty()
+                        && declined.isEmpty()
+                        && unusable.isEmpty()
+                        && missed.isEmpty();
         boolean fulfilled =
                 standing == Standing.ENDED && charges > 0 && shipments > 0 && refunds == 0;
         if (smooth && !fulfilled) {
             breach.accept(
-                    Promise.W4,
+                    healthy.isEmpty() ? Promise.W4 : Promise.H1,
                     "met no trouble, but is %s with %d charges, %d shipments and %d refunds"
                             .formatted(standing, charges, shipments, refunds));
         }

@@ -176,6 +176,63 @@ public final class Ledger {
         note(work.order(), work.step() + " " + why).mishaps.merge(work, 1, Integer::sum);
     }
 
+    /** The handler has answered "later", without a call. That is no mishap. */
+    public synchronized void postponed(Work work) {
+        note(work.order(), work.step() + " later").healthy.add(work);
+    }
+
+    /** The handler has returned a further output, which the newest revision declares. */
+    public synchronized void deployed(Work work) {
+        note(work.order(), work.step() + " by a new worker").healthy.add(work);
+    }
+
+    /** The handler has returned a result that cannot be stored, so the work may be parked. */
+    public synchronized void unusable(Work work) {
+        note(work.order(), work.step() + " unusable").unusable.add(work);
+    }
+
+    /**
+     * The broker has heard that the handler has returned, although it has not stored the result.
+     */
+    public synchronized void returned(Work work) {
+        note(work.order(), work.step() + " returned").returned.add(work);
+    }
+
+    /** A work was left to its compensation. */
+    public synchronized void compensated(Work work) {
+        if (account(work.order()).returned.contains(work)) {
+            noticed.add(
+                    new Breach(
+                            Promise.H1,
+                            work.order(),
+                            "was compensated at " + work.step() + ", whose handler had returned"));
+        }
+    }
+
+    /** A work has lost its last two attempts to the same neighbour, which killed their worker. */
+    public synchronized void draggedDown(Work victim, Work killer) {
+        noticed.add(
+                new Breach(
+                        Promise.H1,
+                        victim.order(),
+                        "came back at "
+                                + victim.step()
+                                + " beside "
+                                + killer.order()
+                                + ", which killed its worker again"));
+    }
+
+    /** Notes the reason that an operator finds for a work that was given up. */
+    public synchronized void explained(Work work, String reason) {
+        if (reason.isBlank()) {
+            noticed.add(
+                    new Breach(
+                            Promise.H2,
+                            work.order(),
+                            "was given up at " + work.step() + " without a reason"));
+        }
+    }
+
     /** Frees an order from W4, for example as it was cancelled. A fault of a node is no excuse. */
     public synchronized void excuse(String order, String why) {
         note(order, why).excused = true;

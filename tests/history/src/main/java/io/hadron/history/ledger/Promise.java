@@ -13,5 +13,12 @@ public enum Promise {
     /** An awaited event that was acknowledged after its trigger reaches its instance, once. */
     W5,
     /** What was decided before a backup's point or a planned promotion stands afterwards. */
-    W6
+    W6,
+    /**
+     * Healthy work does not fail because it had to wait, because a neighbour failed, or by a
+     * deploy.
+     */
+    H1,
+    /** The timeline says why a work was given up. */
+    H2
 }

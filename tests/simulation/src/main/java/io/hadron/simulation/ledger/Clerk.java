@@ -6,6 +6,7 @@ import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.InstanceView.StageState;
+import io.hadron.history.ledger.Work;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.TaskReportKind;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shop's operator. Cancels some orders, and helps parked ones to their end. A stage is resolved
@@ -112,7 +114,11 @@ final class Clerk {
 
     /** Tells the ledger of the stages that were given up before any cancellation. */
     void readTimeline(ShopPartition partition, InstanceView instance) {
+        TimelineNote before = null;
         for (TimelineNote note : instance.notes()) {
+            if (note.kind() == TimelineNote.Kind.DROPPED) {
+                shop.scene.reached(ShopSituation.OUTPUT_DROPPED);
+            }
             if (note.kind() == TimelineNote.Kind.COMPENSATING) {
                 return;
             }
@@ -127,6 +133,41 @@ final class Clerk {
                         partition.order(instance),
                         instance.graph().stage(note.stage()),
                         note.item());
+                judge(partition.order(instance), instance, note, before);
+            }
+            before = note;
+        }
+    }
+
+    private void judge(
+            String order, InstanceView instance, TimelineNote note, @Nullable TimelineNote before) {
+        StageSpec stage = instance.graph().stage(note.stage());
+        if (stage.await() != null || (stage.each() != null && note.item() < 0)) {
+            return;
+        }
+        Work work =
+                Handlers.work(
+                        order, stage.name(), note.item() < 0 ? "" : Handlers.item(note.item()));
+        if (note.kind() == TimelineNote.Kind.GIVEN_UP) {
+            shop.ledger.compensated(work);
+        }
+        // The line of a failure explains the one that follows it.
+        boolean follows =
+                before != null
+                        && before.kind() == TimelineNote.Kind.FAILED
+                        && before.stage() == note.stage();
+        if (follows || note.kind() == TimelineNote.Kind.GIVEN_UP) {
+            shop.ledger.explained(work, before != null && follows ? before.text() : note.text());
+        }
+    }
+
+    /** Notes a result that the leader has called too late, unless its stage had ended by then. */
+    void heardLateResult(ShopPartition partition, long offset, Work work, String stage) {
+        for (InstanceView instance : partition.instances()) {
+            if (instance.offset() == offset && instance.isAt(stage, false)) {
+                readTimeline(partition, instance);
+                shop.ledger.returned(work);
+                shop.scene.reached(ShopSituation.RESULT_LATE);
             }
         }
     }

@@ -19,6 +19,11 @@ final class Handlers {
 
     /** A report without its token, and the values of its outputs. */
     record Result(TaskReport report, List<String> values) {
+        /** Tells whether the handler has returned, and so has had its effect. */
+        boolean hasReturned() {
+            return report.getKind() == TaskReportKind.TASK_COMPLETE || report.getUnusable();
+        }
+
         static Result of(TaskReportKind kind) {
             return new Result(
                     TaskReport.newBuilder().setKind(kind).setReason("planned").build(), List.of());
@@ -62,10 +67,14 @@ final class Handlers {
         if (work.kind() == Work.Kind.REFUND && !owesMoney(partition, stage, task)) {
             return done(stage, "");
         }
+        Result limited = shop.days.limited(work);
+        if (limited != null) {
+            return limited;
+        }
         int item = task.inputs().item().isEmpty() ? -1 : head.getIndex();
         String key = partition.key(head.getKey(), head, stage, item);
         return switch (shop.ledger.call(work, key, luck(work))) {
-            case DONE -> done(stage, task.inputs().item());
+            case DONE -> shop.days.encoded(partition, work, done(stage, task.inputs().item()));
             case DECLINED -> Result.of(TaskReportKind.TASK_REJECT);
             case UNKNOWN -> Result.of(TaskReportKind.TASK_RETRY);
         };

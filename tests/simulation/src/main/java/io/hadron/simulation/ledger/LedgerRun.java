@@ -62,7 +62,12 @@ public final class LedgerRun implements RunPart {
         boolean steady = scene.controller().state().featureLevel() == FeatureLevel.NEWEST;
         boolean raisesLater = dice.chance(0.1) && !steady && scene.bug == PlantedBug.NONE;
         boolean safeguards = !raisesLater && scene.bug != PlantedBug.LEDGER_RULES_OF_LEVEL_12;
-        this.shop = new Shop(scene, around.forClient(), new ShopGraph(graphSeed, safeguards));
+        this.shop =
+                new Shop(
+                        scene,
+                        around.forClient(),
+                        new ShopGraph(graphSeed, safeguards),
+                        own -> new OrdinaryDays(own, ~graphSeed, safeguards));
         this.shoppers = new Shoppers(shop, mixture.control().skewMs());
         this.handlers = new Handlers(shop, shoppers);
         this.clerk = new Clerk(shop, handlers);
@@ -71,6 +76,8 @@ public final class LedgerRun implements RunPart {
         }
         resize(dice.pick(List.of(1, 1, 2, 2, 3)));
         declare(shop.graph);
+        shop.days.planDeploy(
+                spec -> require(apply(WorkflowPlan.wish(LedgerSabotage.spec(scene.bug, spec)))));
         watchPartitions();
         scene.repeat(dice.pick(List.of(1_200, 2_000)), scene::isFaulty, shoppers::order);
         scene.repeat(dice.pick(List.of(700, 2_500, 60_000)), scene::isFaulty, clerk::cancelAny);
@@ -115,7 +122,9 @@ public final class LedgerRun implements RunPart {
                         .apply(
                                 new MetadataCommand.RaiseLevel(
                                         scene.controller().state().clusterId(),
-                                        FeatureLevel.NEWEST,
+                                        scene.bug == PlantedBug.LEDGER_RULES_OF_LEVEL_18
+                                                ? FeatureLevel.TIERING
+                                                : FeatureLevel.NEWEST,
                                         0)));
     }
 
@@ -216,6 +225,9 @@ public final class LedgerRun implements RunPart {
             return;
         }
         for (InstanceView instance : partition.instances()) {
+            if (instance.phase() == InstancePhase.DELAYED) {
+                scene.reached(ShopSituation.ASLEEP);
+            }
             if (instance.phase() != InstancePhase.RUNNING) {
                 continue;
             }
@@ -223,7 +235,9 @@ public final class LedgerRun implements RunPart {
                 if (stage.await() == null && instance.isAt(stage.name(), false)) {
                     workers.computeIfAbsent(
                                     partition.index + stage.name() + "/" + dice.between(1, crew),
-                                    _ -> new ShopWorker(shop, handlers, partition, stage.name()))
+                                    _ ->
+                                            new ShopWorker(
+                                                    shop, handlers, clerk, partition, stage.name()))
                             .attend();
                 }
             }

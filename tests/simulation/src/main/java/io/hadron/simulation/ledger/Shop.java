@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The shared state of the customers, the workers and the clerk of a run. */
@@ -44,10 +45,13 @@ final class Shop {
     /** The orders that have met an accepted loss. */
     final Set<String> stricken = new HashSet<>();
 
-    Shop(RunScene scene, Surroundings around, ShopGraph graph) {
+    final OrdinaryDays days;
+
+    Shop(RunScene scene, Surroundings around, ShopGraph graph, Function<Shop, OrdinaryDays> days) {
         this.scene = scene;
         this.around = around;
         this.graph = graph;
+        this.days = days.apply(this);
         Dice dice = scene.dice.split();
         double declines = dice.pick(List.of(0.0, 0.1, 0.25));
         this.ledger =

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +55,8 @@ final class ShopGraph {
         this.safeguards = safeguards;
         this.hasty = dice.chance(0.25);
         drawStages();
-        List<StageSpec> stages = new ArrayList<>(drafts.stream().map(Draft::spec).toList());
+        List<StageSpec> stages =
+                new ArrayList<>(drafts.stream().map(draft -> draft.spec(draft.outputs)).toList());
         if (dice.chance(0.3)) {
             Collections.shuffle(stages, dice.asRandom());
         }
@@ -80,6 +82,41 @@ final class ShopGraph {
 
     PipelineSpec spec() {
         return spec;
+    }
+
+    /**
+     * Returns the same workflow, in which each stage with a worker has a further optional output.
+     */
+    PipelineSpec withOutput(String name) {
+        List<StageSpec> stages = new ArrayList<>();
+        for (StageSpec stage : spec.stages()) {
+            Draft draft =
+                    drafts.stream()
+                            .filter(each -> each.name.equals(stage.name()))
+                            .findFirst()
+                            .orElseThrow();
+            stages.add(
+                    stage.await() != null
+                            ? stage
+                            : draft.spec(
+                                    Stream.concat(
+                                                    stage.outputs().stream(),
+                                                    Stream.of(
+                                                            new StageSpec.Output(
+                                                                    name, null, true, false)))
+                                            .toList()));
+        }
+        return new PipelineSpec(
+                spec.input(),
+                spec.triggers(),
+                spec.maxParallel(),
+                spec.ordering(),
+                spec.start(),
+                spec.history(),
+                spec.deadLetter(),
+                stages,
+                spec.unique(),
+                spec.events());
     }
 
     /** Tells whether a slow network can exceed the time limit of an attempt. */
@@ -245,12 +282,12 @@ final class ShopGraph {
             return this;
         }
 
-        StageSpec spec() {
+        StageSpec spec(List<StageSpec.Output> all) {
             return new StageSpec(
                     name,
                     after,
                     dependencies,
-                    outputs,
+                    all,
                     hasty ? SHORT_LIMIT : LONG_LIMIT,
                     attempts,
                     BACK_OFF,

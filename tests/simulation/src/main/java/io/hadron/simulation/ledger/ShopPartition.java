@@ -5,6 +5,7 @@ import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -40,6 +41,7 @@ final class ShopPartition {
     private final Replays replays;
     private final PublishedLog input = new PublishedLog();
     private boolean changed;
+    private int terms;
 
     /**
      * @param onChange runs soon after a commit, outside the process that has made it
@@ -72,6 +74,11 @@ final class ShopPartition {
 
     private void follow(ByteBuffer record, Consumer<ShopPartition> onChange) {
         scene.trace("shop", () -> "partition " + index + " " + PipelineLogCodec.entries(record));
+        terms +=
+                (int)
+                        PipelineLogCodec.entries(record).stream()
+                                .filter(PipelineEntry.Begun.class::isInstance)
+                                .count();
         if (replays.view() != null && dice.chance(0.08)) {
             replays.restore();
         }
@@ -98,6 +105,11 @@ final class ShopPartition {
     boolean isPaused() {
         PipelineView view = replays.view();
         return view != null && view.isPaused();
+    }
+
+    /** Counts the leaders that the committed log has had. */
+    int terms() {
+        return terms;
     }
 
     long revision() {

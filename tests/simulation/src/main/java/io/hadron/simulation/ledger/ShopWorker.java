@@ -16,6 +16,7 @@ import io.hadron.proto.wire.TaskResumed;
 import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.broker.SimEvent;
 import io.hadron.simulation.cluster.RunScene;
+import io.hadron.simulation.sabotage.LedgerSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.workflow.PushedTask;
 import io.hadron.simulation.world.Dice;
@@ -44,6 +45,7 @@ final class ShopWorker {
     private final Shop shop;
     private final RunScene scene;
     private final Handlers handlers;
+    private final Clerk clerk;
     private final ShopPartition partition;
     private final StageOpenRequest request;
     private final Dice dice;
@@ -57,7 +59,8 @@ final class ShopWorker {
     private boolean retired;
     private long spokeMs;
 
-    ShopWorker(Shop shop, Handlers handlers, ShopPartition partition, String stage) {
+    ShopWorker(Shop shop, Handlers handlers, Clerk clerk, ShopPartition partition, String stage) {
+        this.clerk = clerk;
         this.shop = shop;
         this.scene = shop.scene;
         this.handlers = handlers;
@@ -177,6 +180,8 @@ final class ShopWorker {
         private boolean asking;
         private boolean refused;
         private boolean moved;
+        private boolean namedResult;
+        private final int term = partition.terms();
 
         Attempt(PushedTask task) {
             this.task = task;
@@ -188,6 +193,9 @@ final class ShopWorker {
         void begin() {
             trace("arrives");
             attempts.add(this);
+            if (task.head().getSuspect()) {
+                scene.reached(ShopSituation.SUSPECT_RETURNED);
+            }
             if (task.head().getCancelling() && !task.head().hasCause()) {
                 scene.reached(ShopSituation.TRIED_ON_WHILE_CANCELLING);
             }
@@ -219,6 +227,10 @@ final class ShopWorker {
                         if (retired) {
                             return;
                         }
+                        if (attempts.contains(this) && shop.days.kills(work)) {
+                            kill();
+                            return;
+                        }
                         Handlers.Result outcome =
                                 handlers.run(partition, request.getStage(), task, work);
                         trace("gives " + outcome.report().getKind());
@@ -226,7 +238,7 @@ final class ShopWorker {
                             report(EXTENSION, _ -> {});
                         }
                         scene.scheduler.after(
-                                pause(),
+                                pause() + shop.days.hangMs(work),
                                 () -> {
                                     result = outcome;
                                     advance();
@@ -235,6 +247,38 @@ final class ShopWorker {
             if (scene.isFaulty() && dice.chance(deaths)) {
                 scene.scheduler.after(pause(), ShopWorker.this::die);
             }
+        }
+
+        private void kill() {
+            for (Attempt other : attempts) {
+                // The leader keeps suspects apart on one channel.
+                if (!other.equals(this)
+                        && other.begun
+                        && other.result == null
+                        && !other.moved
+                        && !moved
+                        && !request.getPulls()) {
+                    shop.days.killed(
+                            other.running(),
+                            running(),
+                            shop.stage(request.getStage()).maxAttempts());
+                }
+            }
+            if (scene.bug == PlantedBug.LEDGER_SUSPECTS_TOGETHER) {
+                attempts.stream()
+                        .filter(each -> each.begun && each.token != 0)
+                        .forEach(each ->
+                                each.report(
+                                        Handlers.Result.of(TaskReportKind.TASK_RETRY), _ -> {}));
+                scene.scheduler.after(5, ShopWorker.this::die);
+            } else {
+                die();
+            }
+        }
+
+        private OrdinaryDays.Running running() {
+            return new OrdinaryDays.Running(
+                    work, task.head().getRound(), task.head().getAttempt(), term);
         }
 
         private int pause() {
@@ -252,6 +296,7 @@ final class ShopWorker {
 
         TaskName name() {
             TaskHead head = task.head();
+            namedResult = begun && result != null && result.hasReturned();
             TaskName.Builder name =
                     TaskName.newBuilder()
                             .setRound(head.getRound())
@@ -259,6 +304,9 @@ final class ShopWorker {
                             .setRun(head.getRun())
                             .setAttempt(head.getAttempt())
                             .setHasResult(isDefinite())
+                            .setCompletes(
+                                    namedResult
+                                            && scene.bug != PlantedBug.LEDGER_LATE_RESULT_IGNORED)
                             .setUnbegun(!begun);
             return (task.shape().getEach().isEmpty() ? name : name.setItem(head.getIndex()))
                     .build();
@@ -267,7 +315,8 @@ final class ShopWorker {
         private boolean isDefinite() {
             return begun
                     && result != null
-                    && result.report().getKind() != TaskReportKind.TASK_RETRY;
+                    && (result.hasReturned()
+                            || result.report().getKind() != TaskReportKind.TASK_RETRY);
         }
 
         void resumed(List<TaskResumed> answers, int position) {
@@ -287,6 +336,10 @@ final class ShopWorker {
                                 ? ShopSituation.PULLED_TASK_RESUMED
                                 : ShopSituation.PUSHED_TASK_RESUMED);
             } else if (token == 0 && result != null) {
+                if (namedResult && resumes && !retired && !answer.getApplied()) {
+                    clerk.heardLateResult(
+                            partition, task.head().getOffset(), work, request.getStage());
+                }
                 attempts.remove(this);
             }
             advance();
@@ -318,6 +371,9 @@ final class ShopWorker {
                     && result.report().getKind() == TaskReportKind.TASK_COMPLETE) {
                 shop.ledger.decided(new Decision.Finished(work));
             }
+            if (accepted && !retired && result != null && result.report().getUnusable()) {
+                shop.ledger.returned(work);
+            }
             if (accepted || refused || !isDefinite()) {
                 attempts.remove(this);
                 return;
@@ -331,7 +387,9 @@ final class ShopWorker {
         private void report(Handlers.Result what, Consumer<Boolean> accepted) {
             send(
                     TaskReportRequest.newBuilder()
-                            .addReports(what.report().toBuilder().setToken(token)),
+                            .addReports(
+                                    LedgerSabotage.report(scene.bug, what.report())
+                                            .setToken(token)),
                     what.values(),
                     response -> accepted.accept(response.getRefusalsCount() == 0));
         }

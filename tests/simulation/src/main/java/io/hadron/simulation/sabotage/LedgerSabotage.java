@@ -3,9 +3,13 @@ package io.hadron.simulation.sabotage;
 import io.hadron.core.model.EventRules;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
+import io.hadron.proto.wire.TaskReport;
 
 /** Plants the bugs that the ledger must find, in the manner of {@link WorkflowSabotage}. */
 public final class LedgerSabotage {
+    /** The output that a deploy adds to each stage. */
+    public static final String NEW_OUTPUT = "tracking";
+
     private LedgerSabotage() {}
 
     /** Returns the idempotency key that a handler gets. */
@@ -22,6 +26,23 @@ public final class LedgerSabotage {
             return key.replaceFirst("@\\d+/\\d+", "");
         }
         return bug == PlantedBug.LEDGER_RETRY_IS_NEW_RUN && attempt > 1 ? key + "#" + attempt : key;
+    }
+
+    /** Returns the report that the leader gets. */
+    public static TaskReport.Builder report(PlantedBug bug, TaskReport sent) {
+        TaskReport.Builder report = sent.toBuilder();
+        if (bug == PlantedBug.LEDGER_LATER_COUNTS) {
+            report.clearLater();
+        } else if (bug == PlantedBug.LEDGER_UNUSABLE_IS_FAILED) {
+            report.clearUnusable();
+        } else if (bug == PlantedBug.LEDGER_REASON_LOST) {
+            report.clearReason();
+        } else if (bug == PlantedBug.LEDGER_NEW_OUTPUT_REFUSED) {
+            report.getOutputsBuilderList().stream()
+                    .filter(output -> output.getName().equals(NEW_OUTPUT))
+                    .forEach(output -> output.setName("unknown"));
+        }
+        return report;
     }
 
     /** Returns the revision that the machine gets. */

@@ -231,6 +231,20 @@ public enum PlantedBug {
     LEDGER_EARLY_EVENT_DROPPED("W5"),
     /** The cluster stays at feature level 12, whose rules do not keep these promises. */
     LEDGER_RULES_OF_LEVEL_12("W2 W3 W4 W5"),
+    /** {@code later} counts as a failed attempt. */
+    LEDGER_LATER_COUNTS("H1"),
+    /** A result that cannot be stored counts as a failed attempt. */
+    LEDGER_UNUSABLE_IS_FAILED("H1"),
+    /** A result that comes too late is forgotten. */
+    LEDGER_LATE_RESULT_IGNORED("H1"),
+    /** An output that only a newer revision declares is refused. */
+    LEDGER_NEW_OUTPUT_REFUSED("H1"),
+    /** The loss of a worker counts as an ordinary failure, so its tasks return together. */
+    LEDGER_SUSPECTS_TOGETHER("H1"),
+    /** The reason of a failure is not kept. */
+    LEDGER_REASON_LOST("H2"),
+    /** The cluster stays at feature level 18, whose rules do not spare healthy work. */
+    LEDGER_RULES_OF_LEVEL_18("H1"),
     /** A checkpoint writes its new rows, but not its deletions. */
     LEDGER_ROWS_NOT_DELETED("G6"),
     /** A key names only the place of its event, which a new record gets after a loss. */

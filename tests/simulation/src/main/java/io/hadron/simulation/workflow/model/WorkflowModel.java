@@ -136,7 +136,10 @@ public final class WorkflowModel {
             }
             case PipelineEntry.Removed _, PipelineEntry.Restored _, CopyEntry _ ->
                     throw new IllegalStateException("no client causes " + entry);
-            case PipelineEntry.OutcomeEntry _, EventRoutingEntry _, PipelineEntry.OfRows _ ->
+            case PipelineEntry.OutcomeEntry _,
+                    EventRoutingEntry _,
+                    PipelineEntry.OfRows _,
+                    PipelineEntry.OfHandlers _ ->
                     throw new IllegalStateException(
                             "the model has the rules of level 12: " + entry);
         }
