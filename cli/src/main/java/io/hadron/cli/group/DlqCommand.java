@@ -115,7 +115,7 @@ public final class DlqCommand {
             description = {
                 "Send dead letters back to the stream that they come from, each only" + " once.",
                 "Dead letters that cannot be sent are listed and kept; the exit code is then 1.",
-                "All groups and pipelines of that stream receive a group's letters as new messages.",
+                "Only the group that has failed gets them again. Readers and Kafka's clients see every record.",
                 "A pipeline's letter reopens its instance instead, unless --to is given.",
                 "The dead letters remain until they are purged."
             })
@@ -147,6 +147,12 @@ public final class DlqCommand {
                 description = "Only the letters with exactly this reason.")
         private @Nullable String reason;
 
+        @Option(
+                names = "--all-groups",
+                description =
+                        "Let the stream's other groups and pipelines process the letters again too.")
+        private boolean allGroups;
+
         @Override
         protected int run(Session session) throws Exception {
             LetterOwner owner = LetterOwner.find(session, session.names(), group);
@@ -157,7 +163,8 @@ public final class DlqCommand {
                             count,
                             letters.stream().map(Letter::parse).toList(),
                             reason,
-                            "");
+                            "",
+                            allGroups);
             Report<RedriveResult> report =
                     DeadLetterOperations.redrive(session, owner, order, Allowance.unlimited());
             session.output().object(report.json(), Redrive::text);

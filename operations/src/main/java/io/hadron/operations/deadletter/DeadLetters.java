@@ -81,6 +81,22 @@ final class DeadLetters {
         return named < 0 ? letter.timestamp() : named;
     }
 
+    /** Returns the record id that the letter's record had before its first redrive. */
+    static String originalId(Message letter, Message whole) {
+        String known = redrives(whole) > 0 ? whole.header(ReservedHeaders.ORIGINAL_ID) : null;
+        if (known != null) {
+            return known;
+        }
+        String origin = text(letter, PREFIX + "origin");
+        return origin.isEmpty()
+                ? text(letter, STREAM) + "/" + text(letter, PARTITION) + "/" + text(letter, OFFSET)
+                : origin + "-" + text(letter, OFFSET);
+    }
+
+    static long redrives(Message record) {
+        return Math.max(0, number(record, ReservedHeaders.REDRIVES));
+    }
+
     static String reason(Message letter) {
         return shortText(letter, REASON);
     }

@@ -12,9 +12,11 @@ import io.hadron.operations.Call;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.RedriveAddress;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.WorkIds;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +25,19 @@ import org.jspecify.annotations.Nullable;
 final class LetterSender implements AutoCloseable {
     private static final int MAX_HEADERS = 1_000;
 
+    /** The headers of an earlier redrive, and the id of the work. */
+    private static final Set<String> RENEWED =
+            Set.of(
+                    WorkIds.HEADER,
+                    DeadLetters.REDRIVEN_FROM,
+                    ReservedHeaders.REDRIVES,
+                    ReservedHeaders.ORIGINAL_ID,
+                    RedriveAddress.HEADER);
+
     private final Call call;
     private final LetterOwner owner;
     private final @Nullable String target;
+    private final RedriveAudience audience;
     private final Originals originals;
     private final SentBefore sentBefore;
     private final InstanceReopener reopener;
@@ -40,12 +52,13 @@ final class LetterSender implements AutoCloseable {
     LetterSender(
             Call call,
             LetterOwner owner,
-            @Nullable String target,
+            RedriveOrder order,
             Allowance allowance,
             SentBefore sentBefore) {
         this.call = call;
         this.owner = owner;
-        this.target = target;
+        this.target = order.target();
+        this.audience = new RedriveAudience(call, owner, order.allGroups());
         this.originals = new Originals(call.client(), allowance);
         this.allowance = allowance;
         this.reopener = new InstanceReopener(call, owner);
@@ -137,13 +150,19 @@ final class LetterSender implements AutoCloseable {
             RepeatedTriggers pipelines =
                     readers.computeIfAbsent(
                             stream, name -> new RepeatedTriggers(call, owner, name));
-            pipelines.warn(whole);
+            String reader =
+                    audience.readerIn(stream, found.stream().anyMatch(StreamMetadata::compacted));
+            pipelines.warn(whole, reader != null);
             Publisher publisher = publishers.computeIfAbsent(stream, call.client()::publisher);
             CompletableFuture<Receipt> receipt =
                     publishFitting(
                             publisher,
                             letter,
-                            pipelines.withFreshId(event(letter, whole), letter, whole));
+                            addressed(
+                                    pipelines.withFreshId(event(letter, whole), letter, whole),
+                                    whole,
+                                    stream,
+                                    reader));
             if (!Originals.isWhole(letter)) {
                 // Such originals are large, and a batch of them would fill the heap.
                 var _ = receipt.handle((_, _) -> true).join();
@@ -167,9 +186,16 @@ final class LetterSender implements AutoCloseable {
         if (letter.header(ReservedHeaders.LETTER_COMPRESSED) != null) {
             return publishCompressed(publisher, letter, marked);
         }
+        // Without its address the record reaches all groups, so that header goes only if there is
+        // no other.
+        Event addressed =
+                audience.hasOthers() ? marked : marked.withoutHeader(RedriveAddress.HEADER);
         CompletableFuture<Receipt> bare =
                 publisher.publishAsync(
-                        marked.withoutHeader(DeadLetters.REDRIVEN_FROM)
+                        addressed
+                                .withoutHeader(DeadLetters.REDRIVEN_FROM)
+                                .withoutHeader(ReservedHeaders.REDRIVES)
+                                .withoutHeader(ReservedHeaders.ORIGINAL_ID)
                                 .withoutHeader(ReservedHeaders.INSTANCE)
                                 .withoutHeader(ReservedHeaders.HOPS));
         if (!isTooLarge(bare)) {
@@ -221,13 +247,31 @@ final class LetterSender implements AutoCloseable {
     private static Event event(Message letter, Message whole) {
         Event event = Event.record(whole.key(), whole.value());
         for (RecordHeader header : whole.headers()) {
-            if (!header.key().startsWith(DeadLetters.PREFIX)
-                    && !header.key().equals(WorkIds.HEADER)
-                    && !header.key().equals(DeadLetters.REDRIVEN_FROM)) {
+            if (!header.key().startsWith(DeadLetters.PREFIX) && !RENEWED.contains(header.key())) {
                 event = event.header(header.key(), header.value());
             }
         }
-        return event.header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
+        return event.header(ReservedHeaders.ORIGINAL_ID, DeadLetters.originalId(letter, whole))
+                .header(ReservedHeaders.REDRIVES, Long.toString(DeadLetters.redrives(whole) + 1))
+                .header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
+    }
+
+    /** The address precedes the name of the letter, which the client looks for at the end. */
+    private static Event addressed(
+            Event event, Message whole, String stream, @Nullable String reader) {
+        if (reader == null) {
+            return event;
+        }
+        RecordHeader last =
+                event.headers().stream()
+                        .filter(header -> header.key().equals(DeadLetters.REDRIVEN_FROM))
+                        .findFirst()
+                        .orElseThrow();
+        return event.withoutHeader(last.key())
+                .header(
+                        RedriveAddress.HEADER,
+                        RedriveAddress.of(stream, reader, whole.keyBuffer(), whole.valueBuffer()))
+                .header(last.key(), last.value());
     }
 
     @Override

@@ -11,13 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param letters empty = any
  * @param reason the exact reason; null = any
  * @param cursor that of the last part; empty = a new redrive
+ * @param allGroups whether the other groups and pipelines of the stream get the letters too
  */
 public record RedriveOrder(
         @Nullable String target,
         long count,
         List<Letter> letters,
         @Nullable String reason,
-        String cursor) {
+        String cursor,
+        boolean allGroups) {
+    /** Creates an order whose letters reach only the group or pipeline that has failed. */
+    public RedriveOrder(
+            @Nullable String target,
+            long count,
+            List<Letter> letters,
+            @Nullable String reason,
+            String cursor) {
+        this(target, count, letters, reason, cursor, false);
+    }
+
     public RedriveOrder {
         letters = List.copyOf(letters);
     }

@@ -69,7 +69,7 @@ final class Redriving {
         this.allowance = allowance;
         this.progress = new RedriveProgress(call, owner, order);
         this.passed = new PassedLetters(progress);
-        this.sender = new LetterSender(call, owner, order.target(), allowance, sentBefore);
+        this.sender = new LetterSender(call, owner, order, allowance, sentBefore);
     }
 
     RedriveResult run() {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The pipelines that read the stream to which a redrive publishes. A letter is a new event to them,
- * also if it is that of a group.
+ * The pipelines that read the stream to which a redrive publishes. A letter that reaches them is a
+ * new event to them.
  */
 final class RepeatedTriggers {
     private final Call call;
@@ -39,7 +39,10 @@ final class RepeatedTriggers {
     }
 
     /** Warns once of each pipeline that the record can start. */
-    void warn(Message record) {
+    void warn(Message record, boolean onlyOwner) {
+        if (onlyOwner) {
+            untold.keySet().removeIf(name -> !owner.pipeline() || !name.equals(owner.fullName()));
+        }
         String type = record.type();
         for (var pipeline : new TreeMap<>(untold).entrySet()) {
             List<String> triggers = pipeline.getValue().texts(PipelineFields.TRIGGERS);

@@ -27,7 +27,10 @@ public final class WorkerFacts {
         return facts.path("createdMs").asLong();
     }
 
-    /** Returns the cluster's level, which comes with the objects of workers; 0 = unknown. */
+    /**
+     * Returns the cluster's level, which comes with groups, pipelines and the objects of workers; 0
+     * = unknown.
+     */
     public int featureLevel() {
         return facts.path("featureLevel").asInt();
     }

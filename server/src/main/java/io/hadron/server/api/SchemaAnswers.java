@@ -315,12 +315,15 @@ final class SchemaAnswers {
     }
 
     /**
-     * Workers and the readers of their reports share the cluster's clock. Workers also need its
-     * feature level.
+     * Workers and the readers of their reports share the cluster's clock. Workers and redrives also
+     * need its feature level, and may lack the right to view the cluster.
      */
     private static String times(SchemaObject object, int level) {
         if (object.ref().name().equals(Owned.REPORTS)) {
             return "{\"nowMs\":" + System.currentTimeMillis() + "}";
+        }
+        if (object.ref().kind() == Kind.GROUP || object.ref().kind() == Kind.PIPELINE) {
+            return "{\"featureLevel\":" + level + "}";
         }
         return object.ref().kind().isWork()
                 ? "{\"createdMs\":" + object.meta().createdMs() + ",\"featureLevel\":" + level + "}"

@@ -75,6 +75,10 @@ public final class DeadLetterRoutes {
             Param.number("count", 0, Long.MAX_VALUE, "At most this many, over all parts.");
     private static final Param<String> TO =
             Param.text("to", "Send the letters to this stream instead, such as shop/retries.");
+    private static final Param<Boolean> ALL_GROUPS =
+            Param.flag(
+                    "allGroups",
+                    "The other groups and pipelines of the stream get the letters too.");
     private static final Param<String> LETTER =
             Param.text("letter", "Only this letter of the dead-letter stream, such as 0/7.")
                     .repeated();
@@ -112,7 +116,7 @@ public final class DeadLetterRoutes {
                                 LETTERS + "/redrive",
                                 "Send dead letters back, each once. While the answer has more, repeat with its cursor.")
                         .command("dlq redrive")
-                        .params(PIPELINE, LETTER, REASON, TO, SENT, CURSOR)
+                        .params(PIPELINE, LETTER, REASON, TO, ALL_GROUPS, SENT, CURSOR)
                         .answers(RedriveResult.class, this::redrive),
                 Route.post(LETTERS + "/purge", "Delete all records of the dead-letter stream.")
                         .command("dlq purge")
@@ -199,7 +203,8 @@ public final class DeadLetterRoutes {
                         Objects.requireNonNullElse(request.find(SENT), Long.MAX_VALUE),
                         request.all(LETTER).stream().map(Letter::parse).toList(),
                         request.find(REASON),
-                        request.get(CURSOR));
+                        request.get(CURSOR),
+                        request.get(ALL_GROUPS));
         request.charge(WORKING_BYTES);
         LetterOwner owner = owner(request);
         String key = request.caller().id() + " " + owner + " " + order.target();

@@ -1,0 +1,116 @@
+package io.hadron.operations.deadletter;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.KafkaGroupInfo;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.operations.Call;
+import io.hadron.operations.work.WorkerFacts;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Decides who gets the letters of a redrive, and warns of the readers that get them unasked. */
+final class RedriveAudience {
+    private final Call call;
+    private final LetterOwner owner;
+    private final boolean allGroups;
+    private final Set<String> told = new TreeSet<>();
+    private @Nullable List<String> others;
+    private int level = -1;
+
+    RedriveAudience(Call call, LetterOwner owner, boolean allGroups) {
+        this.call = call;
+        this.owner = owner;
+        this.allGroups = allGroups;
+    }
+
+    /**
+     * Returns the only reader of a letter in a stream, or null if it is for all.
+     *
+     * @throws HadronException if other groups would repeat their work
+     */
+    @Nullable String readerIn(String stream, boolean compacted) {
+        if (told.add(stream)) {
+            warnOfKafkaGroups(stream);
+        }
+        // In a compacted stream the letter replaces a record, which every group must see.
+        if (allGroups || compacted || !stream.equals(owner.source())) {
+            return null;
+        }
+        if (level < 0) {
+            level =
+                    call
+                            .admin()
+                            .get(
+                                    owner.pipeline() ? "Pipeline" : "Group",
+                                    owner.namespace(),
+                                    owner.name())
+                            .stream()
+                            .mapToInt(info -> WorkerFacts.of(info).featureLevel())
+                            .max()
+                            .orElse(0);
+        }
+        if (level >= FeatureLevel.HANDLERS) {
+            return (owner.pipeline() ? "Pipeline/" : "Group/") + owner.name();
+        }
+        if (hasOthers()) {
+            throw LetterSender.refused(
+                    "below feature level "
+                            + FeatureLevel.HANDLERS
+                            + " it would also reach "
+                            + String.join(", ", others())
+                            + "; run hadron cluster upgrade, or accept that with --all-groups");
+        }
+        return null;
+    }
+
+    /** Tells whether the caller sees further groups or pipelines of the owner's stream. */
+    boolean hasOthers() {
+        return !others().isEmpty();
+    }
+
+    private List<String> others() {
+        if (others == null) {
+            others =
+                    call.admin().get("", owner.namespace(), "").stream()
+                            .filter(object ->
+                                    List.of("Group", "Pipeline").contains(object.ref().kind()))
+                            .map(LetterOwner::of)
+                            .filter(other -> other.input().equals(owner.input()))
+                            .filter(other ->
+                                    other.pipeline() != owner.pipeline()
+                                            || !other.name().equals(owner.name()))
+                            .map(other -> "the " + other.kind() + " " + other.name())
+                            .toList();
+        }
+        return others;
+    }
+
+    private void warnOfKafkaGroups(String stream) {
+        List<String> groups;
+        try {
+            groups =
+                    call
+                            .admin()
+                            .kafkaGroups()
+                            .list(stream.substring(0, stream.indexOf('/')))
+                            .groups()
+                            .stream()
+                            .filter(group ->
+                                    group.positions().stream()
+                                            .anyMatch(position -> position.stream().equals(stream)))
+                            .map(KafkaGroupInfo::id)
+                            .toList();
+        } catch (HadronException e) {
+            groups = List.of(); // the warning then lacks only their names
+        }
+        call.say(
+                "warning: readers of "
+                        + stream
+                        + (groups.isEmpty()
+                                ? " and Kafka's consumer groups"
+                                : " and the Kafka groups " + String.join(", ", groups))
+                        + " see the letters as new records");
+    }
+}
