@@ -5,7 +5,9 @@ import io.hadron.server.dev.DevCluster;
 import io.hadron.server.dev.DevLayout;
 import io.hadron.server.dev.DevSecurity;
 import io.hadron.server.dev.DevWorker;
+import io.hadron.server.node.VirtualTime;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -75,6 +77,12 @@ final class DevCommand implements Callable<Integer> {
     private @Nullable Path tier;
 
     @Option(
+            names = "--virtual-time",
+            description =
+                    "Let tests skip time, with POST /api/v1/clock/advance?by=7d. The default data directory ends in -virtual.")
+    private boolean virtualTime;
+
+    @Option(
             names = "--end-with-input",
             hidden = true,
             description = "Stop when standard input ends.")
@@ -93,6 +101,11 @@ final class DevCommand implements Callable<Integer> {
             return ServerMain.USAGE;
         }
         Path folder = orElse(nodes == 1 ? ".hadron/dev" : ".hadron/dev-cluster").toAbsolutePath();
+        String refusal = virtualTime ? prepareVirtualTime(folder) : null;
+        if (refusal != null) {
+            System.err.println("error: " + refusal);
+            return ServerMain.USAGE;
+        }
         DevSecurity security = null;
         if (secure) {
             try {
@@ -136,6 +149,26 @@ final class DevCommand implements Callable<Integer> {
         }
     }
 
+    /** Returns why virtual time cannot be used, or null. */
+    private @Nullable String prepareVirtualTime(Path folder) {
+        Map<String, String> variables = System.getenv();
+        if (nodes > 1 || !variables.getOrDefault("HADRON_CLUSTER_SECRET", "").isEmpty()) {
+            return "--virtual-time is for a single node; leave out --nodes and HADRON_CLUSTER_SECRET";
+        }
+        if (secure || !variables.getOrDefault("HADRON_SECURITY_MODE", "open").equals("open")) {
+            return "--virtual-time is for an open node, since tokens and certificates follow the real time";
+        }
+        try {
+            VirtualTime.useIn(folder);
+            return null;
+        } catch (IOException e) {
+            return "data directory "
+                    + folder
+                    + " cannot be used: "
+                    + (e instanceof FileSystemException ? e : e.getMessage());
+        }
+    }
+
     private Map<String, String> tierSettings() {
         return tier == null
                 ? Map.of()
@@ -158,6 +191,10 @@ final class DevCommand implements Callable<Integer> {
         settings.putIfAbsent("HADRON_CONTROLLER_PORT", Integer.toString(controllerPort));
         settings.putIfAbsent(
                 "HADRON_PEER_PORT", Integer.toString(DevLayout.peerPort(controllerPort)));
+        if (virtualTime) {
+            // A dormant partition has no deadline at which the time could stop.
+            settings.put("HADRON_CLUSTER_DORMANT_AFTER", "off");
+        }
         if (endWithInput) {
             Thread.ofPlatform().name("input").daemon(true).start(DevCommand::endWithInput);
         }
@@ -171,7 +208,12 @@ final class DevCommand implements Callable<Integer> {
         long begun = System.nanoTime();
         return ServerMain.run(
                 () -> ConfigLoader.fromEnvironment(settings),
-                config -> ServerMain.serve(config, begun, security, worker));
+                config -> {
+                    if (!virtualTime) {
+                        ServerMain.requireRealTime(config);
+                    }
+                    return ServerMain.serve(config, begun, security, worker);
+                });
     }
 
     private int cluster(Path folder, @Nullable DevSecurity security, @Nullable DevWorker worker)
@@ -205,7 +247,8 @@ final class DevCommand implements Callable<Integer> {
 
     /** A secured node refuses a later open start, so it does not take the open node's data. */
     private Path orElse(String directory) {
-        return data == null ? Path.of(secure ? directory + "-secure" : directory) : data;
+        String suffix = secure ? "-secure" : virtualTime ? "-virtual" : "";
+        return data == null ? Path.of(directory + suffix) : data;
     }
 
     /** Ends the process when standard input ends: the parent process is gone. */

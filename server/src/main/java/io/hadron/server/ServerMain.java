@@ -14,6 +14,7 @@ import io.hadron.server.logging.StandardError;
 import io.hadron.server.node.ControllerRecovery;
 import io.hadron.server.node.HadronNode;
 import io.hadron.server.node.NodeStartException;
+import io.hadron.server.node.VirtualTime;
 import io.hadron.server.session.OutOfMemory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -238,7 +239,20 @@ public final class ServerMain {
 
     private static int run(ConfigReading source) throws InterruptedException {
         long begun = System.nanoTime();
-        return run(source, config -> serve(config, begun, null, null));
+        return run(
+                source,
+                config -> {
+                    requireRealTime(config);
+                    return serve(config, begun, null, null);
+                });
+    }
+
+    static void requireRealTime(ServerConfig config) throws NodeStartException {
+        if (VirtualTime.isUsedIn(config.node().data())) {
+            throw new NodeStartException(
+                    "the data in " + config.node().data() + " was written on virtual time",
+                    "Start it with hadron server dev --virtual-time, or name another directory with --data.");
+        }
     }
 
     static int run(ConfigReading source, Action action) throws InterruptedException {

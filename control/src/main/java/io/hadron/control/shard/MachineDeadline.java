@@ -1,17 +1,16 @@
 package io.hadron.control.shard;
 
-import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /** The timer for the next deadline of a state machine. Shard thread only. */
 public final class MachineDeadline {
     private final Shard shard;
-    private final InstantSource clock;
+    private final DeadlineClock clock;
     private final Runnable onDue;
     private @Nullable ShardTimer timer;
     private long dueMs = Long.MAX_VALUE;
 
-    public MachineDeadline(Shard shard, InstantSource clock, Runnable onDue) {
+    public MachineDeadline(Shard shard, DeadlineClock clock, Runnable onDue) {
         this.shard = shard;
         this.clock = clock;
         this.onDue = onDue;
@@ -26,14 +25,25 @@ public final class MachineDeadline {
             timer.cancel();
         }
         dueMs = newDueMs;
+        clock.deadlineMoved(this, dueMs);
         timer =
                 dueMs == Long.MAX_VALUE
                         ? null
                         : shard.schedule(Math.max(0, dueMs - clock.millis()), this::due);
     }
 
+    /** Sets the timer anew, after the clock has skipped time. Any thread. */
+    public void restart() {
+        shard.execute(() -> {
+            long due = dueMs;
+            set(Long.MAX_VALUE);
+            set(due);
+        });
+    }
+
     private void due() {
         dueMs = Long.MAX_VALUE;
+        clock.deadlineMoved(this, dueMs);
         onDue.run();
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.shard.DeadlineClock;
 import java.time.InstantSource;
 import java.util.OptionalLong;
 
@@ -7,7 +8,7 @@ import java.util.OptionalLong;
  * The clock for partitions. {@link #millis} never jumps, and measures durations. {@link #wallMs}
  * follows the system's clock, and is for points in time that others write or read. Thread-safe.
  */
-public interface StreamClock extends InstantSource {
+public interface StreamClock extends DeadlineClock {
     /**
      * Returns the timestamp before which retention may delete records, in milliseconds since 1970.
      * Records from then on are certainly younger than {@code retentionMs}.

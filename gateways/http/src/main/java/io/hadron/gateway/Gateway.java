@@ -54,6 +54,10 @@ public final class Gateway implements HttpGateway {
         routes.addAll(new InsightRoutes(host, polls).routes());
         routes.addAll(new DeadLetterRoutes(budget, polls, decoders).routes());
         routes.addAll(new SessionRoutes(host, callers).routes());
+        var virtualTime = host.virtualTime();
+        if (virtualTime != null) {
+            routes.add(new ClockRoute(virtualTime).route());
+        }
 
         Router.Pages pages = new ConsoleFiles();
         routes.addAll(OpenApi.routes(routes, host.config().admin().url()));

@@ -1,7 +1,6 @@
 package io.hadron.testkit;
 
 import io.hadron.client.internal.cluster.EventClock;
-import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.courier.BatchCourier;
 import io.hadron.control.log.ArrivalRoom;
 import io.hadron.control.log.LogHost;
@@ -11,15 +10,14 @@ import io.hadron.control.node.BackgroundPace;
 import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.Partitions;
+import io.hadron.control.node.PendingWork;
 import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.node.TransactionRoutes;
-import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.control.quota.DiskUsageSurvey;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Identity;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.StreamClock;
-import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -29,7 +27,6 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
-import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.TokenHash;
 import io.hadron.proto.AccessTokens;
@@ -63,7 +60,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -313,21 +309,9 @@ final class LocalNode implements AutoCloseable {
 
     /** Returns the number of tasks and messages that clients hold. Shard thread only. */
     long heldByClients() {
-        long held = 0;
-        for (StreamController partition : partitions.all()) {
-            ConsumerController consumers = partitions.consumersOf(partition.log().group());
-            if (consumers != null && consumers.isLeading()) {
-                PipelineTerm pipelines = consumers.pipelines();
-                held += pipelines == null ? 0 : pipelines.view().heldTasks();
-                for (ObjectId group : consumers.machine().groups()) {
-                    held +=
-                            Objects.requireNonNull(consumers.machine().status(group))
-                                    .progress()
-                                    .inFlight();
-                }
-            }
-        }
-        return held;
+        return partitions.all().stream()
+                .mapToLong(partition -> PendingWork.of(partition, partitions).held())
+                .sum();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hadron.server.cluster;
 
+import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.partition.RetentionTime;
@@ -14,12 +15,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +62,8 @@ public final class NodeClock implements StreamClock {
     private final RetentionTime time;
     private final ReentrantLock saving = new ReentrantLock();
     private volatile long wallAheadMs;
+    private volatile long skippedMs;
+    private volatile @Nullable Map<MachineDeadline, Long> deadlines;
     private long watchedAheadMs;
     private boolean saidApart;
 
@@ -147,13 +152,13 @@ public final class NodeClock implements StreamClock {
     @Override
     public long wallAheadMs() {
         long known = wallAheadMs;
-        long before = millis();
+        long before = realMillis();
         long wall = wallMs.getAsLong();
         if (Math.abs(wall - before - known) <= NOISE_MS) {
             return known;
         }
         // The thread may have been paused between the two readings.
-        long least = wall - millis();
+        long least = wall - realMillis();
         if (known < least - NOISE_MS || known > wall - before + NOISE_MS) {
             wallAheadMs = least;
             return least;
@@ -245,7 +250,7 @@ public final class NodeClock implements StreamClock {
 
     @Override
     public long wallMs() {
-        return wallMs.getAsLong();
+        return wallMs.getAsLong() + skippedMs;
     }
 
     @Override
@@ -256,7 +261,7 @@ public final class NodeClock implements StreamClock {
 
     @Override
     public synchronized OptionalLong agreedMs() {
-        long now = look();
+        long now = look() + skippedMs;
         boolean peers = hasPeers.getAsBoolean();
         if (peers && time.isAlone()) {
             return OptionalLong.empty();
@@ -272,7 +277,7 @@ public final class NodeClock implements StreamClock {
     /** See {@link ClusterSight#clockErrorMs}. */
     synchronized OptionalLong errorMs() {
         if (!hasPeers.getAsBoolean()) {
-            return OptionalLong.of(0);
+            return OptionalLong.of(-skippedMs);
         }
         look();
         long ahead = time.aheadMs();
@@ -284,7 +289,7 @@ public final class NodeClock implements StreamClock {
     /** The latest time on the clocks of this node and the others. */
     synchronized long latestMs() {
         look();
-        return time.latestMs();
+        return time.latestMs() + skippedMs;
     }
 
     /** How far this clock is ahead of the other nodes' clocks, in seconds; negative if behind. */
@@ -295,11 +300,33 @@ public final class NodeClock implements StreamClock {
 
     @Override
     public long millis() {
+        return realMillis() + skippedMs;
+    }
+
+    private long realMillis() {
         return aheadOfSteadyMs + steadyMs.getAsLong();
     }
 
     @Override
     public Instant instant() {
         return Instant.ofEpochMilli(millis());
+    }
+
+    /** Makes this the clock of virtual time, which enters all deadlines in the map. */
+    public void trackDeadlines(Map<MachineDeadline, Long> into) {
+        deadlines = into;
+    }
+
+    /** Puts virtual time ahead of the machine's clocks. Records do not age by that time. */
+    public void skip(long totalMs) {
+        skippedMs = totalMs;
+    }
+
+    @Override
+    public void deadlineMoved(MachineDeadline deadline, long dueMs) {
+        var tracked = deadlines;
+        if (tracked != null) {
+            tracked.compute(deadline, (_, _) -> dueMs == Long.MAX_VALUE ? null : dueMs);
+        }
     }
 }

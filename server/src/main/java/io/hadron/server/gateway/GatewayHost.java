@@ -1,6 +1,10 @@
 package io.hadron.server.gateway;
 
 import io.hadron.server.config.ServerConfig;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 
 /** The node, as its gateway sees it. */
 public interface GatewayHost {
@@ -33,4 +37,15 @@ public interface GatewayHost {
      * agrees.
      */
     boolean sampleOften();
+
+    /** Returns null unless the node runs on virtual time. */
+    @Nullable SkippingClock virtualTime();
+
+    /** A clock that tests move ahead. */
+    interface SkippingClock extends InstantSource {
+        /**
+         * Skips time. Stops at each deadline on the way, until the handlers have done what is due.
+         */
+        void advance(Duration time) throws IOException, InterruptedException;
+    }
 }

@@ -111,6 +111,7 @@ public final class HadronNode implements AutoCloseable {
         RocksStore store = openStore(identity);
         NodeStorage storage = startThreads(store);
         HostedGroups groups = prepareGroups(identity, storage);
+        var virtualTime = VirtualTime.open(config.node().data(), groups.clock(), partitions);
         openTier(storage, groups, identity.self());
         ServingWaiter watch = startController(identity, store, groups);
         Api api = prepareDoor(identity, groups, watch);
@@ -133,7 +134,14 @@ public final class HadronNode implements AutoCloseable {
         parts.add(http.gateway())
                 .open(
                         new NodeGatewayHost(
-                                config, version, identity, http.limits(), api, brokers, writers));
+                                config,
+                                version,
+                                identity,
+                                http.limits(),
+                                api,
+                                brokers,
+                                writers,
+                                virtualTime));
         reportTroubles(identity, storage, groups, gate);
         warmUp(identity);
     }

@@ -13,6 +13,7 @@ import io.hadron.server.oidc.CodeFlow;
 import io.hadron.server.system.SystemWriters;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a running node to its gateway. The parts are made on demand, to keep the start short. */
 record NodeGatewayHost(
@@ -22,7 +23,8 @@ record NodeGatewayHost(
         PortLimits limits,
         Api api,
         InnerPorts brokers,
-        SystemWriters writers)
+        SystemWriters writers,
+        @Nullable VirtualTime virtualTime)
         implements GatewayHost {
     @Override
     public int node() {

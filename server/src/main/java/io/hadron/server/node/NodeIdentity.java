@@ -114,14 +114,16 @@ record NodeIdentity(UUID cluster, int node, String name, @Nullable First first) 
         }
     }
 
-    private static boolean isEmpty(Path data) throws IOException {
+    static boolean isEmpty(Path data) throws IOException {
         if (!Files.exists(data)) {
             return true;
         }
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(data)) {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();
-                if (!name.matches(LEFT_BY_SYSTEMS) && !name.equals(LibraryFolder.NAME)) {
+                if (!name.matches(LEFT_BY_SYSTEMS)
+                        && !name.equals(LibraryFolder.NAME)
+                        && !name.equals(VirtualTime.FILE)) {
                     return false;
                 }
             }

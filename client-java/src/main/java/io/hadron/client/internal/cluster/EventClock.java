@@ -32,7 +32,10 @@ public final class EventClock {
         return () -> BY_LOOPBACK_PORT.remove(port, lent);
     }
 
-    static EventClock of(List<NodeAddress> addresses) {
+    static EventClock of(List<NodeAddress> addresses, @Nullable InstantSource ofOwnNode) {
+        if (ofOwnNode != null) {
+            return new EventClock(ofOwnNode);
+        }
         NodeAddress first = addresses.get(0);
         return first.host().equals("127.0.0.1") || first.host().equals("localhost")
                 ? BY_LOOPBACK_PORT.getOrDefault(first.port(), SYSTEM)

@@ -16,6 +16,7 @@ import io.netty.resolver.DefaultAddressResolverGroup;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -89,6 +90,11 @@ public final class Connector {
      */
     public boolean isRelayed() {
         return relay != null;
+    }
+
+    /** Returns null unless the client runs inside a node on virtual time. */
+    public @Nullable InstantSource virtualTime() {
+        return relay == null ? null : relay.virtualTime();
     }
 
     public Slowdowns slowdowns() {

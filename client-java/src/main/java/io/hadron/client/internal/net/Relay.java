@@ -3,6 +3,7 @@ package io.hadron.client.internal.net;
 import com.google.protobuf.ByteString;
 import io.hadron.proto.AccessTokens;
 import io.hadron.proto.wire.Hello;
+import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +11,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tls null = plain connections
  * @param voucher the node's word for the caller's address; empty for the node's own client
+ * @param virtualTime null unless the node runs on virtual time
  */
-public record Relay(NodeRoutes routes, @Nullable PinnedTls tls, String voucher) {
+public record Relay(
+        NodeRoutes routes,
+        @Nullable PinnedTls tls,
+        String voucher,
+        @Nullable InstantSource virtualTime) {
     Hello nameIn(Hello hello) {
         Hello.Builder relayed = hello.toBuilder().setVoucher(voucher);
         if (tls != null && !voucher.isEmpty() && hello.getToken().isEmpty()) {

@@ -23,7 +23,7 @@ class RelayTest {
         NodeRoutes routes = new NodeRoutes(node -> new CompletableFuture<>());
         Hello bare = Hello.getDefaultInstance();
 
-        assertThat(new Relay(routes, tls, "voucher").nameIn(bare).getToken()).isNotEmpty();
-        assertThat(new Relay(routes, tls, "").nameIn(bare)).isEqualTo(bare);
+        assertThat(new Relay(routes, tls, "voucher", null).nameIn(bare).getToken()).isNotEmpty();
+        assertThat(new Relay(routes, tls, "", null).nameIn(bare)).isEqualTo(bare);
     }
 }

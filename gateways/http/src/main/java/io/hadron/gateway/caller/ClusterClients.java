@@ -10,6 +10,7 @@ import io.hadron.client.internal.net.Relay;
 import io.hadron.server.gateway.BrokerPorts;
 import io.hadron.server.gateway.GatewayAccess;
 import io.hadron.server.gateway.GatewayHost;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ final class ClusterClients implements AutoCloseable {
 
     private final BrokerPorts brokers;
     private final String url;
+    private final @Nullable InstantSource virtualTime;
     private final NodeRoutes routes = new NodeRoutes(this::lookUp);
     private final Map<String, CompletableFuture<List<NodeAddress>>> lookups =
             new ConcurrentHashMap<>();
@@ -43,6 +45,7 @@ final class ClusterClients implements AutoCloseable {
 
     ClusterClients(GatewayHost host) {
         this.brokers = host.brokers();
+        this.virtualTime = host.virtualTime();
         this.url = NodeRoutes.standIn(Integer.toString(host.node())).toString();
         BrokerPorts.Keys keys = brokers.keys();
         this.tls =
@@ -71,7 +74,7 @@ final class ClusterClients implements AutoCloseable {
                         // Callers learn of troubles from their answers, and must not fill the log.
                         .onNotice(notice -> LOG.debug("{}", notice))
                         .options();
-        return loops.open(options, new Relay(routes, tls, voucher));
+        return loops.open(options, new Relay(routes, tls, voucher, virtualTime));
     }
 
     /** All clients look for a lost node at once, so they share one lookup. */

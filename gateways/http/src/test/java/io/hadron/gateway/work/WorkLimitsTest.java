@@ -176,7 +176,7 @@ class WorkLimitsTest {
                 HadronClient.builder(NodeRoutes.standIn("1").toString())
                         .requestTimeout(TestNode.PATIENCE)
                         .options(),
-                new Relay(routes, null, ""));
+                new Relay(routes, null, "", null));
     }
 
     @Test
