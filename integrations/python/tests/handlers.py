@@ -7,7 +7,7 @@ import sys
 import time
 from pathlib import Path
 
-from hadron import Event, Hadron, HadronError, Message, Reject, Retry, Task
+from hadron import Event, Hadron, HadronError, Later, Message, Reject, Retry, Task
 
 kind, namespace, settings = sys.argv[1], sys.argv[2], json.loads(sys.argv[3])
 seen: set[str] = set()
@@ -39,6 +39,8 @@ def end(value: str) -> dict[str, object]:
             raise OSError("half a character: \ud83d")
         case "retry":
             raise Retry("busy", after=0)
+        case "later":
+            raise Later("429", after=0)
         case "reject":
             raise Reject("no such card")
         case "block":

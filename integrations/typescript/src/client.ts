@@ -164,6 +164,12 @@ export class Hadron {
     await this.#order(pipeline, 'retry', { instance: checkedId(instance), ...options });
   }
 
+  /** Skips time on a node of `server dev --virtual-time`, and waits for the handlers of all that comes due. */
+  async advance(ms: number): Promise<void> {
+    const request = { path: '/clock/advance', query: { by: duration(ms) }, body: '' };
+    await this.#transport.call(request, { repeatable: false, waitsMs: LONGEST_WAIT_MS });
+  }
+
   #order(pipeline: string, verb: string, query: Request['query']) {
     return this.#transport.call({ path: `/pipelines/${pathOf(pipeline)}/${verb}`, query, body: '' }, { repeatable: false });
   }

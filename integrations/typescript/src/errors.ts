@@ -76,6 +76,19 @@ export class Retry extends Error {
   }
 }
 
+/** Not now: this attempt has had no effect, and does not count. The work comes again `afterMs` later. */
+export class Later extends Error {
+  override name = 'Later';
+  /** @internal */
+  readonly delay: string;
+
+  constructor(reason: string, options: ErrorOptions & { afterMs: number }) {
+    super(reason, options);
+    checkNames(options, 'afterMs', 'cause');
+    this.delay = duration(options.afterMs);
+  }
+}
+
 const TYPES: [typeof HadronError, number[]][] = [
   [InvalidError, [400, 413, 422]],
   [AuthError, [401, 403]],
@@ -98,5 +111,5 @@ export function refusal(url: string, status: number, json: unknown, retryAfter?:
   return Object.assign(new Type('FOREIGN_ANSWER', `${url} answered ${status}, but not as Hadron's API`, outcome), http);
 }
 
-const BRANDED = { HadronError, InvalidError, AuthError, NotFoundError, ConflictError, UnavailableError, Reject, Retry };
-for (const [name, type] of Object.entries(BRANDED)) brand(type, name);
+const ERRORS = { HadronError, InvalidError, AuthError, NotFoundError, ConflictError, UnavailableError };
+for (const [name, type] of Object.entries({ ...ERRORS, Reject, Retry, Later })) brand(type, name);

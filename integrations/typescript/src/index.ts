@@ -4,6 +4,7 @@ export {
   ConflictError,
   HadronError,
   InvalidError,
+  Later,
   NotFoundError,
   Reject,
   Retry,

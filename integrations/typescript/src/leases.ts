@@ -8,6 +8,7 @@ import type * as wire from './wire.js';
 
 const BATCH_CHARACTERS = 400 << 10;
 const BATCH_ITEMS = 1000;
+const UNUSABLE = ['OUTPUTS_MISMATCH', 'RECORD_TOO_LARGE'];
 const TOO_LARGE = 'the result has more than the 4 MiB that HTTP carries';
 /** How long after its lease a verdict is still offered. A late result ends a parked stage. */
 const LATEST_VERDICT_MS = 600_000;
@@ -23,7 +24,9 @@ export class Lease {
   token?: string;
   verdict?: string;
   alone = false;
-  replaced = false;
+  /** The verdicts that replace a refused one, in order. An older node knows only the last. */
+  fallbacks = ['fail'];
+  refusal = '';
   cancelling = false;
   lost = false;
 
@@ -137,7 +140,9 @@ export class Leases {
       } else if (result === 'INVALID_REQUEST') {
         this.#refused(lease, item, why);
       } else if (item === lease.verdict) {
-        this.#end(lease, result === 'OK' ? undefined : why);
+        const parked = UNUSABLE.includes(result);
+        if (parked) this.#transport.log.error(`${lease.name} is parked, because its result was refused: ${why}`);
+        this.#end(lease, result === 'OK' || parked ? undefined : why);
         if (noticesDropped) this.#transport.log.warn(`${lease.name} is done, but its notices were dropped`);
       } else if (result === 'OK') {
         lease.expires = Math.max(lease.expires, sentAt + lease.lengthMs);
@@ -164,10 +169,11 @@ export class Leases {
 
   #refused(lease: Lease, item: string, why: string): void {
     if (item !== lease.verdict) return this.lose(lease, why);
-    if (lease.replaced) return this.#end(lease, why);
-    this.#transport.log.error(`${lease.name} has failed, because its result was refused: ${why}`);
-    lease.verdict = lease.item({ fail: reason(why) });
-    lease.replaced = true;
+    const fallback = lease.fallbacks.shift();
+    if (!fallback) return this.#end(lease, why);
+    this.#transport.log.error(`${lease.name} has no result, because its verdict was refused: ${why}`);
+    lease.refusal ||= reason(why);
+    lease.verdict = lease.item({ [fallback]: lease.refusal });
   }
 
   #end(lease: Lease, why?: string): void {

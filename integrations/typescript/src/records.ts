@@ -62,6 +62,18 @@ export class StoredRecord {
     return typeof this.headers.ce_type === 'string' ? this.headers.ce_type : undefined;
   }
 
+/** How often the record was sent back from a dead-letter stream. */
+  get redrives(): number {
+    const count = this.headers['hadron-redrives'];
+    return typeof count === 'string' && /^\d{1,9}$/.test(count) ? Number(count) : 0;
+  }
+
+  /** The `recordId` that the record had before its first redrive. */
+  get originalId(): string | undefined {
+    const first = this.headers['hadron-original-id'];
+    return this.redrives > 0 && typeof first === 'string' ? first : this.recordId;
+  }
+
   /** Returns the value. Throws if there is none, or if it is not UTF-8. */
   text(): string {
     if (this.value === null) throw new TypeError(`${this.stream}/${this.partition}/${this.offset} has no value`);

@@ -18,7 +18,7 @@ export async function serve(workers: Worker[], transport: Transport, stop: Abort
     failures.push(error);
     stop.abort();
   };
-  const watching = watch(workers, transport);
+  const watching = watch(workers, transport, fail);
   try {
     const stopped = untilStopped(stop, signal);
     const drained = Promise.all(workers.map((worker) => worker.run(fail)));
@@ -53,7 +53,7 @@ async function untilStopped(stop: AbortController, signal?: AbortSignal): Promis
   process.off('SIGTERM', abort).off('SIGINT', abort);
 }
 
-function watch(workers: Worker[], transport: Transport): NodeJS.Timeout {
+function watch(workers: Worker[], transport: Transport, fail: (error: unknown) => void): NodeJS.Timeout {
   let last = performance.now();
   return setInterval(() => {
     const gapMs = Math.round(performance.now() - last);
@@ -63,6 +63,10 @@ function watch(workers: Worker[], transport: Transport): NodeJS.Timeout {
       transport.warn('blocked', `the event loop was blocked for ${gapMs} ms, and renewed no lease. ${advice}`);
     }
     for (const worker of workers) worker.watch();
+    // A missing group or stage ends the run only if nothing else is left to serve.
+    const missing = workers.every((worker) => worker.missing) ? workers[0]?.missing : undefined;
+    const failure = missing ?? workers.map((worker) => worker.stuck()).find(Boolean);
+    if (failure) fail(failure);
   }, 100);
 }
 

@@ -200,10 +200,10 @@ export interface InstanceStep {
   /** when it happened */
   at: string;
   /** what happened. INTERRUPTED is an attempt that the broker has ended, and does not count */
-  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN';
+  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN' | 'POSTPONED' | 'DROPPED' | 'LATE_RESULT';
   /** empty = the whole instance */
   stage: string;
-  /** from 1; 0 for a wait; for RERUN, the number of the new run */
+  /** from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the number of such answers so far */
   attempt: number;
   /** the duration of the attempt */
   tookMs: number;
@@ -318,7 +318,11 @@ export interface ReceivedTask {
   stage: string;
   /** the id of the instance */
   instance: string;
-  /** counts from 1 */
+  /** of the pipeline's document that the instance runs */
+  revision: number;
+  /** the outputs that this revision declares for the stage */
+  declaredOutputs: TaskLineOutput[];
+  /** counts from 1; a postponed attempt keeps its number */
   attempt: number;
   /** equal in all attempts of the task; pass it to other systems */
   idempotencyKey: string;
@@ -500,7 +504,11 @@ export interface SettleEntry {
   fail?: string;
   /** the attempt has failed; the next one comes after this time, such as 30s */
   retryAfter?: string;
-  /** the reason for retryAfter */
+  /** the attempt has had no effect, and does not count; the next one comes after this time */
+  later?: string;
+  /** the work is done, but its result cannot be sent, for this reason; a task is parked */
+  unusable?: string;
+  /** the reason for retryAfter or later */
   reason?: string;
   /** no further attempt can succeed, for this reason */
   reject?: string;
@@ -565,6 +573,16 @@ export interface TaskLineCause {
   uncertain: boolean;
   /** the key of the task whose effect is uncertain */
   idempotencyKey?: string;
+}
+
+/** An output that the stage declares. */
+export interface TaskLineOutput {
+  /** the key in the verdict's outputs */
+  name: string;
+  /** whether the handler may leave it out */
+  optional: boolean;
+  /** whether it is a list of records */
+  many: boolean;
 }
 
 /** One record, or a list of them. */

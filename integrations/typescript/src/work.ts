@@ -15,6 +15,7 @@ export interface TaskParts {
   index?: number;
   cause?: wire.TaskLineCause;
   attempt?: number;
+  declaredOutputs?: wire.TaskLineOutput[];
 }
 
 /** A record that a group has delivered. */
@@ -59,6 +60,10 @@ export class Task {
   readonly pipeline: string;
   readonly stage: string;
   readonly instance: string;
+  /** The revision of the pipeline's document that the instance runs; 0 from an older node. */
+  readonly revision: number;
+  /** The outputs that this revision expects. */
+  readonly declaredOutputs: wire.TaskLineOutput[];
   /** Counts from 1. */
   readonly attempt: number;
   /** The same in all attempts. Give it to other systems. */
@@ -82,11 +87,13 @@ export class Task {
 
   /** Makes a task from a value or an event, for a unit test of a handler. */
   static of(root: unknown, parts: TaskParts = {}): Task {
-    checkNames(parts, 'inputs', 'item', 'index', 'cause', 'attempt');
-    const { inputs = {}, item, index = 0, cause, attempt = 1 } = parts;
+    checkNames(parts, 'inputs', 'item', 'index', 'cause', 'attempt', 'declaredOutputs');
+    const { inputs = {}, item, index = 0, cause, attempt = 1, declaredOutputs = [] } = parts;
     const data = {
       ...{ pipeline: 'default/test', stage: 'test', instance: '0/0', ticket: '', cancelling: false, attempt, cause },
       ...(item === undefined ? {} : { item: madeUp(item), index }),
+      revision: 1,
+      declaredOutputs,
       idempotencyKey: randomUUID(),
       deadline: new Date().toISOString(),
       root: madeUp(root),
@@ -102,6 +109,7 @@ export class Task {
     this.pipeline = data.pipeline;
     this.stage = data.stage;
     this.instance = data.instance;
+    ({ revision: this.revision = 0, declaredOutputs: this.declaredOutputs = [] } = data);
     this.attempt = data.attempt;
     this.idempotencyKey = data.idempotencyKey;
     this.root = new StoredRecord(data.root);

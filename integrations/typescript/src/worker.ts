@@ -1,10 +1,13 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { inspect, types } from 'node:util';
-import { HadronError, Reject, Retry, UnavailableError } from './errors.js';
+import { HadronError, Later, NotFoundError, Reject, Retry, UnavailableError } from './errors.js';
 import { Leases, reason } from './leases.js';
 import type { Request, Transport } from './transport.js';
 import { Bell } from './waiting.js';
 import type { Message, Task } from './work.js';
+
+/** The time for which all handlers may run on without their leases. Until then a late result still counts. */
+const LONGEST_HANG_MS = 600_000;
 
 export interface Subscription<Data = unknown, Work = Message | Task> extends Request {
   concurrency: number;
@@ -17,10 +20,13 @@ export interface Subscription<Data = unknown, Work = Message | Task> extends Req
 export class Worker {
   readonly leases: Leases;
   receiving = Promise.resolve();
+  /** Why the group or stage is not served now. It may be in a document that is not applied yet, or any more. */
+  missing?: NotFoundError;
   readonly #transport: Transport;
   readonly #subscription: Subscription;
   readonly #freed = new Bell();
   #running = 0;
+  #ableAt = performance.now();
   #stopping = false;
   #closed = false;
 
@@ -53,6 +59,14 @@ export class Worker {
         this.#transport.warn(this.#subscription.path, `${lease.name} still runs after ${seconds} s, ${state}`);
       }
     }
+  }
+
+/** Returns why the worker must end, if its handlers have hung for too long. */
+  stuck(): HadronError | undefined {
+    if (this.canWork()) this.#ableAt = performance.now();
+    if (performance.now() - this.#ableAt < LONGEST_HANG_MS) return undefined;
+    const message = `all handlers of ${this.#subscription.path} hang; give their calls a time limit`;
+    return new HadronError('STUCK', message, 'UNKNOWN');
   }
 
   stop(): void {
@@ -90,12 +104,16 @@ export class Worker {
         await this.#poll(room);
         failures = refusals = 0;
         served = true;
+        this.missing = undefined;
       } catch (error) {
         if (!(error instanceof HadronError)) throw error;
         if (refusals === 0) bearableUntil = performance.now() + (served ? this.#transport.timeoutMs : 0);
         refusals = passes(error) ? 0 : refusals + 1;
         // A worker that has run bears a refusal for a while: its next token may be on its way.
-        if (refusals >= this.#transport.nodes.length && performance.now() >= bearableUntil) throw error;
+        if (refusals >= this.#transport.nodes.length && performance.now() >= bearableUntil) {
+          if (!(error instanceof NotFoundError)) throw error;
+          this.missing = error;
+        }
         this.#transport.warn(error.code, `${path}: trying again after: ${error.toString()}`);
         resumeAt = performance.now() + this.#transport.pauseMs(error, ++failures);
       }
@@ -128,21 +146,37 @@ export class Worker {
     const { handler } = this.#subscription;
     this.#running++;
     try {
-      if (lease.lost) throw new Retry('the lease ended before the handler began');
+      if (lease.lost) throw new Later('the lease ended before the handler began', { afterMs: 0 });
       const result = await handler(work);
       if (result instanceof Error) throw result;
       if (types.isGeneratorObject(result)) throw new TypeError('the handler is a generator, so its code has not run');
-      this.leases.settle(lease, lease.item(work.verdict(result)));
+      this.leases.settle(lease, this.#returned(work, result));
     } catch (error) {
-      this.leases.settle(lease, lease.item(this.#verdictOf(error, work)));
+      this.leases.settle(lease, lease.item(this.#verdictOf(sole(error), work)));
     } finally {
       this.#running--;
       this.#freed.ring();
     }
   }
 
+/** A handler that has returned has had its effect, so a bad result must not look like a failure. */
+  #returned(work: Message | Task, result: unknown): string {
+    const { lease } = work;
+    try {
+      const verdict = lease.item(work.verdict(result));
+      lease.fallbacks = ['unusable', 'fail'];
+      return verdict;
+    } catch (error) {
+      const why = error instanceof Error ? stacks(error) : inspect(error);
+      this.#transport.log.error(`${lease.name} is parked, because its result cannot be sent: ${why}`);
+      lease.refusal = reason(String(error));
+      return lease.item({ unusable: lease.refusal });
+    }
+  }
+
   #verdictOf(error: unknown, { lease, attempt }: Message | Task): object {
     if (error instanceof Reject) return { reject: reason(error.message) };
+    if (error instanceof Later) return { later: error.delay, reason: reason(error.message) };
     if (error instanceof Retry) {
       return error.delay ? { retryAfter: error.delay, reason: reason(error.message) } : { fail: reason(error.message) };
     }
@@ -152,6 +186,13 @@ export class Worker {
     if (!interrupted) this.#transport.log.error(`${lease.name} has failed in attempt ${attempt}: ${stack ?? why}`);
     return { fail: reason(why) };
   }
+}
+
+/** `Promise.any` wraps its errors. Verdicts count if they agree, since `Later` and `Reject` promise no effect. */
+function sole(error: unknown): unknown {
+  const leaves = error instanceof AggregateError ? error.errors.map(sole) : [];
+  const agreed = leaves.length > 0 && [Later, Reject, Retry].some((kind) => leaves.every((leaf) => leaf instanceof kind));
+  return agreed ? leaves[0] : error;
 }
 
 /** `fetch` and most drivers keep the real error in `cause`. The depth is bounded, since causes may form a ring. */

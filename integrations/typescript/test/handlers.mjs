@@ -1,7 +1,7 @@
 // The handlers of ClientHandlersTest. The value of a record says what they do.
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Hadron, HadronError, HadronEvent, Reject, Retry } from 'hadron-client';
+import { Hadron, HadronError, HadronEvent, Later, Reject, Retry } from 'hadron-client';
 
 const [kind, namespace, settings = ''] = process.argv.slice(2);
 const { concurrency = 4, renewFor = 3600, lease = 60, grace = 120 } = JSON.parse(settings);
@@ -27,6 +27,7 @@ async function handle(work) {
   }
   if (value === 'throw') throw new Error('half a character: \ud83d');
   if (value === 'retry') throw new Retry('busy', { afterMs: 0 });
+  if (value === 'later') throw new Later('429', { afterMs: 0 });
   if (value === 'reject') throw new Reject('no such card');
   while (value === 'block' && !existsSync('release')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
   return { out: value in wrong ? wrong[value] : value };

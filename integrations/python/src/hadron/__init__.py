@@ -6,6 +6,7 @@ from ._errors import (
     ConflictError,
     HadronError,
     InvalidError,
+    Later,
     NotFoundError,
     Outcome,
     Reject,
@@ -13,7 +14,7 @@ from ._errors import (
     UnavailableError,
 )
 from ._records import Event, Receipt, Record, Run
-from ._work import Cause, Message, Task
+from ._work import Cause, Message, Output, Task
 
 __all__ = [
     "AuthError",
@@ -23,9 +24,11 @@ __all__ = [
     "Hadron",
     "HadronError",
     "InvalidError",
+    "Later",
     "Message",
     "NotFoundError",
     "Outcome",
+    "Output",
     "Receipt",
     "Record",
     "Reject",

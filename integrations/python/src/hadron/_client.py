@@ -208,6 +208,11 @@ class Hadron:
         query = {"instance": _instance(instance), "latest": latest}
         self._transport.call(Request(f"/pipelines/{_path(pipeline)}/retry", query), repeatable=False)
 
+    def advance(self, seconds: float) -> None:
+        """Skips time on a node of `server dev --virtual-time`, and waits for the handlers of all that comes due."""
+        request = Request("/clock/advance", {"by": duration(seconds)})
+        self._transport.call(request, repeatable=False, waits=_LONGEST_WAIT)
+
     apublish = _in_thread(publish)
     apublish_batch = _in_thread(publish_batch)
     aapply = _in_thread(apply)
@@ -215,6 +220,7 @@ class Hadron:
     ashow = _in_thread(show)
     acancel = _in_thread(cancel)
     aretry = _in_thread(retry)
+    aadvance = _in_thread(advance)
 
     def consume(
         self, group: str, *, concurrency: int = 1, lease: float = 30, renew_for: float = 3600

@@ -71,6 +71,14 @@ class Retry(Exception):
         self.delay = None if after is None else duration(after)
 
 
+class Later(Exception):
+    """Not now: this attempt has had no effect, and does not count. The work comes again `after` seconds later."""
+
+    def __init__(self, reason: str = "the handler asked for patience", *, after: float) -> None:
+        super().__init__(reason)
+        self.delay = duration(after)
+
+
 _TYPES: dict[int, type[HadronError]] = {
     **dict.fromkeys((400, 413, 422), InvalidError),
     **dict.fromkeys((401, 403), AuthError),

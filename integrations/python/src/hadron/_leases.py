@@ -14,6 +14,7 @@ from ._transport import Request, Transport, log
 _BATCH_BYTES = 400 << 10
 _BATCH_ITEMS = 1000
 _TOO_LARGE = "the result has more than the 4 MiB that HTTP carries"
+_UNUSABLE = ("OUTPUTS_MISMATCH", "RECORD_TOO_LARGE")
 _LATEST_VERDICT = 600
 """Seconds after the lease in which a verdict is still offered. A late result ends a parked stage."""
 
@@ -33,9 +34,12 @@ class Lease:
         """A ticket works only for its caller, and a rotated token may be another caller."""
         self.verdict: bytes | None = None
         self.alone = False
-        self.replaced = False
+        self.fallbacks = ["fail"]
+        """The verdicts that replace a refused one, in order. An older node knows only the last."""
+        self.refusal = ""
         self.cancelling = False
         self.lost = False
+        self.lost_at = 0.0
         self.interrupt: Callable[[], object] = lambda: None
 
     def item(self, verdict: Mapping[str, object]) -> bytes:
@@ -43,7 +47,7 @@ class Lease:
 
     def lose(self, why: str) -> None:
         if not self.lost and self.verdict is None:
-            self.lost = True
+            self.lost, self.lost_at = True, time.monotonic()
             self.interrupt()
             log.warning("%s has lost its lease, and may run elsewhere: %s", self.name, why)
 
@@ -145,7 +149,9 @@ class Leases:
             elif code == "INVALID_REQUEST":
                 self._refused(lease, item, why)
             elif item is lease.verdict:
-                self._end(lease, None if code == "OK" else why)
+                if code in _UNUSABLE:
+                    log.error("%s is parked, because its result was refused: %s", lease.name, why)
+                self._end(lease, None if code == "OK" or code in _UNUSABLE else why)
                 if result.get("noticesDropped"):
                     log.warning("%s is done, but its notices were dropped", lease.name)
             elif code == "OK":
@@ -157,11 +163,12 @@ class Leases:
     def _refused(self, lease: Lease, item: bytes, why: str) -> None:
         if item is not lease.verdict:
             lease.lose(why)
-        elif lease.replaced:
+        elif not lease.fallbacks:
             self._end(lease, why)
         else:
-            log.error("%s has failed, because its result was refused: %s", lease.name, why)
-            lease.verdict, lease.replaced = lease.item({"fail": reason(why)}), True
+            log.error("%s has no result, because its verdict was refused: %s", lease.name, why)
+            lease.refusal = lease.refusal or reason(why)
+            lease.verdict = lease.item({lease.fallbacks.pop(0): lease.refusal})
 
     def _end(self, lease: Lease, problem: str | None) -> None:
         if problem:

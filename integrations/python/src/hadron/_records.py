@@ -66,6 +66,18 @@ class Record:
         header = self.headers.get("ce_type")
         return header if isinstance(header, str) else None
 
+    @property
+    def redrives(self) -> int:
+        """How often the record was sent back from a dead-letter stream."""
+        count = self.headers.get("hadron-redrives")
+        return int(count) if isinstance(count, str) and count.isascii() and count.isdecimal() else 0
+
+    @property
+    def original_id(self) -> str | None:
+        """The `record_id` that the record had before its first redrive."""
+        first = self.headers.get("hadron-original-id")
+        return first if self.redrives and isinstance(first, str) else self.record_id
+
     def text(self) -> str:
         """Returns the value. Raises ValueError if there is none, or if it is not UTF-8."""
         if self.value is None:

@@ -22,20 +22,25 @@ async def serve(workers: list[Worker], stop: Callable[[], None], stopping: Calla
         for worker in workers:
             worker.start()
         try:
-            await _watch(workers, lambda: stopping() or any(worker.failure for worker in workers), float("inf"))
+            await _watch(workers, lambda: stopping() or _failure(workers) is not None, float("inf"))
         finally:
             stop()
             unfinished = await _drain(workers, grace)
     finally:
         for worker in workers:
             worker.close()
-    for worker in workers:
-        if worker.failure:
-            raise worker.failure
+    if failure := _failure(workers):
+        raise failure
     if unfinished:
         raise HadronError(
             "UNFINISHED", f"attempts still open {grace:g} s after the stop: {unfinished}", Outcome.UNKNOWN
         )
+
+
+def _failure(workers: list[Worker]) -> Exception | None:
+    """A missing group or stage ends the run only if nothing else is left to serve."""
+    failures = [worker.failure for worker in workers if worker.failure]
+    return failures[0] if failures else workers[0].missing if all(worker.missing for worker in workers) else None
 
 
 async def _drain(workers: list[Worker], grace: float) -> int:

@@ -1,7 +1,7 @@
 """What handlers get, and the verdicts that follow from their results."""
 
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Self
@@ -29,7 +29,7 @@ class Work:
 
     @property
     def stopping(self) -> bool:
-        """Whether the worker shuts down. A long handler should then end soon, for instance with `Retry`."""
+        """Whether the worker shuts down. A long handler should then end soon, for instance with `Later`."""
         return self._stopping()
 
     def _verdict(self, result: object) -> dict[str, object]:
@@ -62,6 +62,15 @@ class Cause:
     idempotency_key: str | None
 
 
+@dataclass(frozen=True)
+class Output:
+    """An output that the instance's revision declares for the stage."""
+
+    name: str
+    optional: bool = False
+    many: bool = False
+
+
 class Task(Work):
     """A stage's work for one instance."""
 
@@ -69,6 +78,10 @@ class Task(Work):
         self.pipeline = data["pipeline"]
         self.stage = data["stage"]
         self.instance = data["instance"]
+        self.revision = data.get("revision", 0)
+        """The revision of the pipeline's document that the instance runs; 0 from an older node."""
+        self.declared_outputs = {each["name"]: _declared(each) for each in data.get("declaredOutputs", ())}
+        """The outputs that this revision expects, by name."""
         self.idempotency_key = data["idempotencyKey"]
         """The same in all attempts. Give it to other systems."""
         self.root = Record(data["root"])
@@ -100,6 +113,7 @@ class Task(Work):
         index: int = 0,
         cause: Cause | None = None,
         attempt: int = 1,
+        declared_outputs: Iterable[Output] = (),
     ) -> Self:
         """Makes a task from values or events, for a unit test of a handler. A list among the inputs is a `many`."""
         dump = value_to_json(None)
@@ -114,6 +128,7 @@ class Task(Work):
             data |= {"item": made_up(item, dump), "index": index}
         task = cls(data, dump)
         task.cause = cause
+        task.declared_outputs = {each.name: each for each in declared_outputs}
         return task
 
     @property
@@ -138,6 +153,10 @@ class Task(Work):
 
     def __repr__(self) -> str:
         return f"<Task {self.pipeline}/{self.stage} {self.instance}>"
+
+
+def _declared(data: wire.TaskLineOutput) -> Output:
+    return Output(data["name"], data["optional"], data["many"])
 
 
 def _cause(data: wire.TaskLineCause) -> Cause:

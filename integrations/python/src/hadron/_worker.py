@@ -1,6 +1,7 @@
 """Receives for one handler, and runs it. Requests have threads of their own, which no handler can hold up."""
 
 import asyncio
+import contextvars
 import inspect
 import threading
 import time
@@ -11,13 +12,16 @@ from dataclasses import dataclass
 from queue import SimpleQueue
 from typing import Any
 
-from ._errors import HadronError, Reject, Retry, UnavailableError
+from ._errors import HadronError, Later, NotFoundError, Outcome, Reject, Retry, UnavailableError
 from ._leases import Leases, reason
+from ._node import SILENCE
 from ._transport import Request, Transport, log
 from ._work import Work
 
 _LONGEST_BLOCK = 30
 """Seconds for which the event loop of a live worker may stand still."""
+_LONGEST_HANG = 600
+"""Seconds for which all handlers may run on without their leases. Until then a late result still counts."""
 
 
 @dataclass(frozen=True)
@@ -38,6 +42,8 @@ class Worker:
     def __init__(self, transport: Transport, subscription: Subscription, stopping: Callable[[], bool]) -> None:
         self.leases = Leases(transport, subscription.renew_for, self._wake)
         self.failure: Exception | None = None
+        self.missing: NotFoundError | None = None
+        """Why the group or stage is not served now. It may be in a document that is not applied yet, or any more."""
         self._transport = transport
         self._subscription = subscription
         self._stopping = stopping
@@ -84,6 +90,10 @@ class Worker:
                 state = "without a lease" if lease.lost else "and its lease is renewed for up to renew_for"
                 text = f"{lease.name} still runs after {now - lease.started:.0f} s, {state}"
                 self._transport.warn(self._subscription.path, text)
+        hung = [lease.lost_at for lease in self.leases.all() if lease.lost and lease.verdict is None]
+        if len(hung) >= self._subscription.concurrency and now - max(hung) > _LONGEST_HANG:
+            text = f"all handlers of {self._subscription.path} hang; give their calls a time limit"
+            self.failure = HadronError("STUCK", text, Outcome.UNKNOWN)
 
     def abandon(self) -> None:
         """Fails the running attempts, so that their work need not wait for the end of its leases."""
@@ -106,13 +116,22 @@ class Worker:
         most = self._subscription.concurrency
         return min(most - self._running, 2 * most - len(self.leases))
 
+    def _is_blocked(self) -> bool:
+        """Work for a blocked event loop would only hold its lease, while other workers could do it."""
+        seconds = time.monotonic() - self._watched
+        if seconds > SILENCE and inspect.iscoroutinefunction(self._subscription.handler):
+            text = f"the event loop is blocked since {seconds:.0f} s; move blocking calls into asyncio.to_thread"
+            self._transport.warn("blocked", text)
+            return True
+        return False
+
     def _receive(self) -> None:
         failures = refusals = 0
         served = False
         bearable_until = resume_at = time.monotonic()
         while not self._stopping() and not self._closed:
             with self._freed:
-                if time.monotonic() < resume_at or not self._room():
+                if time.monotonic() < resume_at or not self._room() or self._is_blocked():
                     self._freed.wait(0.05)
                     continue
                 # Quick handlers end together, and one request then serves them all.
@@ -120,7 +139,7 @@ class Worker:
             try:
                 self._poll()
                 failures = refusals = 0
-                served = True
+                served, self.missing = True, None
             except HadronError as error:
                 failures += 1
                 if not refusals:
@@ -128,7 +147,9 @@ class Worker:
                 refusals = 0 if _passes(error) else refusals + 1
                 # A worker that has run bears a refusal for a while: its next token may be on its way.
                 if refusals >= len(self._transport.nodes) and time.monotonic() >= bearable_until:
-                    raise
+                    if not isinstance(error, NotFoundError):
+                        raise
+                    self.missing = error
                 self._transport.warn(error.code, f"{self._subscription.path}: trying again after: {error}")
                 resume_at = time.monotonic() + self._transport.pause(error, failures)
 
@@ -149,12 +170,14 @@ class Worker:
 
     def _handle(self) -> None:
         while (work := self._queue.get()) and not self._closed:
+            # The thread is used again, and the context variables of one call must not reach the next.
+            context = contextvars.copy_context()
             try:
-                result = self._subscription.handler(work)
+                result = context.run(self._subscription.handler, work)
             except BaseException as error:
                 result = error
             if inspect.isawaitable(result):
-                asyncio.run_coroutine_threadsafe(self._await(work, result), self._loop)
+                context.run(asyncio.run_coroutine_threadsafe, self._await(work, result), self._loop)
             else:
                 self._finish(work, result)
         self._queue.put(None)
@@ -181,21 +204,51 @@ class Worker:
         lease = work._lease
         try:
             if isinstance(result, BaseException):
-                raise result
+                raise _sole(result)
             if inspect.isgenerator(result) or inspect.isasyncgen(result):
                 raise TypeError("the handler is a generator, so its code has not run")
-            verdict = lease.item(work._verdict(result))
+            verdict = _returned(work, result)
         except Reject as reject:
             verdict = lease.item({"reject": reason(str(reject))})
+        except Later as later:
+            verdict = lease.item({"later": later.delay, "reason": reason(str(later))})
         except Retry as retry:
             why = reason(str(retry))
             verdict = lease.item({"retryAfter": retry.delay, "reason": why} if retry.delay else {"fail": why})
         except BaseException as error:
             if not (lease.lost and isinstance(error, asyncio.CancelledError)):
                 log.exception("%s has failed in attempt %d", lease.name, work.attempt)
-            verdict = lease.item({"fail": reason("".join(traceback.format_exception_only(error)).strip())})
+            verdict = lease.item({"fail": _describe(error)})
         self.leases.settle(lease, verdict)
         self._wake(ended=1)
+
+
+def _returned(work: Work, result: object) -> bytes:
+    """A handler that has returned has had its effect, so a bad result must not look like a failure."""
+    lease = work._lease
+    try:
+        verdict = lease.item(work._verdict(result))
+        lease.fallbacks = ["unusable", "fail"]
+        return verdict
+    except Exception as error:
+        log.exception("%s is parked, because its result cannot be sent", lease.name)
+        lease.refusal = _describe(error)
+        return lease.item({"unusable": lease.refusal})
+
+
+def _sole(error: BaseException) -> BaseException:
+    """A task group wraps its errors. Verdicts count if they agree, since `Later` and `Reject` promise no effect."""
+    if not isinstance(error, BaseExceptionGroup):
+        return error
+    leaves = [_sole(each) for each in error.exceptions]
+    agreed = any(all(isinstance(each, kind) for each in leaves) for kind in (Later, Reject, Retry))
+    return leaves[0] if agreed else error
+
+
+def _describe(error: BaseException) -> str:
+    if isinstance(error, BaseExceptionGroup):
+        return reason("; ".join(map(_describe, error.exceptions)))
+    return reason("".join(traceback.format_exception_only(error)).strip())
 
 
 def _passes(error: HadronError) -> bool:

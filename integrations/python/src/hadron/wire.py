@@ -175,12 +175,12 @@ class InstanceStep(TypedDict):
 
     at: str
     """when it happened"""
-    kind: Literal["DONE", "FAILED", "PARKED", "RETRIED", "CANCELLED", "RERUN", "DEAD_LETTERED", "RECEIVED", "GIVEN_UP", "COMPENSATING", "REVISED", "INTERRUPTED", "RESOLVED", "REDRIVEN"]
+    kind: Literal["DONE", "FAILED", "PARKED", "RETRIED", "CANCELLED", "RERUN", "DEAD_LETTERED", "RECEIVED", "GIVEN_UP", "COMPENSATING", "REVISED", "INTERRUPTED", "RESOLVED", "REDRIVEN", "POSTPONED", "DROPPED", "LATE_RESULT"]
     """what happened. INTERRUPTED is an attempt that the broker has ended, and does not count"""
     stage: str
     """empty = the whole instance"""
     attempt: int
-    """from 1; 0 for a wait; for RERUN, the number of the new run"""
+    """from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the number of such answers so far"""
     tookMs: int
     """the duration of the attempt"""
     who: str
@@ -458,6 +458,17 @@ class ReceivedMessage(TypedDict):
     """settles the message, on any node"""
 
 
+class TaskLineOutput(TypedDict):
+    """An output that the stage declares."""
+
+    name: str
+    """the key in the verdict's outputs"""
+    optional: bool
+    """whether the handler may leave it out"""
+    many: bool
+    """whether it is a list of records"""
+
+
 TaskInput: TypeAlias = RecordRow | list[RecordRow]
 """One record, or a list of them."""
 
@@ -484,8 +495,12 @@ class ReceivedTask(TypedDict):
     stage: str
     instance: str
     """the id of the instance"""
+    revision: int
+    """of the pipeline's document that the instance runs"""
+    declaredOutputs: list[TaskLineOutput]
+    """the outputs that this revision declares for the stage"""
     attempt: int
-    """counts from 1"""
+    """counts from 1; a postponed attempt keeps its number"""
     idempotencyKey: str
     """equal in all attempts of the task; pass it to other systems"""
     deadline: str
@@ -574,8 +589,12 @@ class SettleEntry(TypedDict):
     """the attempt has failed for this reason; the back-off gives the delay"""
     retryAfter: NotRequired[str]
     """the attempt has failed; the next one comes after this time, such as 30s"""
+    later: NotRequired[str]
+    """the attempt has had no effect, and does not count; the next one comes after this time"""
+    unusable: NotRequired[str]
+    """the work is done, but its result cannot be sent, for this reason; a task is parked"""
     reason: NotRequired[str]
-    """the reason for retryAfter"""
+    """the reason for retryAfter or later"""
     reject: NotRequired[str]
     """no further attempt can succeed, for this reason"""
     extend: NotRequired[str]

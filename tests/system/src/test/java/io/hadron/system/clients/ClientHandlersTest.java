@@ -83,17 +83,18 @@ class ClientHandlersTest {
     @TestFactory
     Stream<DynamicTest> aMessageIsAckedRepeatedOrRejected() {
         return all(scene -> {
-            Program consumer = consumer(scene, "{}", "fine", "throw", "retry", "reject");
+            Program consumer = consumer(scene, "{}", "fine", "throw", "retry", "later", "reject");
             consumer.await(
                     () -> NODE.client().admin().group(scene.namespace + "/readers").lag() == 0);
-            assertThat(consumer.lines("again ")).containsExactlyInAnyOrder("throw", "retry");
+            assertThat(consumer.lines("again "))
+                    .containsExactlyInAnyOrder("throw", "retry", "later");
             assertOutputs(scene, "reject");
             consumer.await("half a character");
         });
     }
 
     @TestFactory
-    Stream<DynamicTest> aBadResultFailsOnlyItsOwnAttempt() {
+    Stream<DynamicTest> aBadResultParksOnlyItsOwnStage() {
         return all(scene -> {
             worker(
                     scene,
@@ -105,18 +106,22 @@ class ClientHandlersTest {
                     "huge",
                     "absent",
                     "list");
-            assertOutputs(
-                    scene,
-                    "fine",
-                    "second throw",
-                    "second malformed",
-                    "second huge",
-                    "second absent",
-                    "second list");
+            assertOutputs(scene, "fine", "second throw");
             assertTimeline(scene, 0, "PARKED", "no such card");
             assertTimeline(scene, 1, "half a character");
-            assertTimeline(scene, 2, "type must be a string");
-            assertTimeline(scene, 4, "the result has more than the 4 MiB");
+            assertTimeline(scene, 2, "PARKED", "type must be a string");
+            assertTimeline(scene, 4, "PARKED", "the result has more than the 4 MiB");
+            assertTimeline(scene, 5, "PARKED");
+            assertTimeline(scene, 6, "PARKED");
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> laterIsNoFailure() {
+        return all(scene -> {
+            worker(scene, "{}", "later");
+            assertOutputs(scene, "second later");
+            assertTimeline(scene, 0, "POSTPONED", "429");
         });
     }
 
