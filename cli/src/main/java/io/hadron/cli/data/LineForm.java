@@ -2,19 +2,39 @@ package io.hadron.cli.data;
 
 import io.hadron.client.Event;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.AnyLineEnds;
+import io.hadron.operations.data.CsvHead;
+import io.hadron.operations.data.CsvSource;
 import io.hadron.operations.data.EventJson;
+import io.hadron.operations.data.EventSource;
 import io.hadron.operations.data.Events;
 import io.hadron.operations.data.InputWords;
+import io.hadron.operations.data.JsonValueSource;
+import io.hadron.operations.data.JsonValueSplitter;
+import io.hadron.operations.data.LineReader;
 import io.hadron.operations.data.RecordFields;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that turn a line of the input into a record. */
 final class LineForm {
+    private static final int HEAD_BYTES = 64 << 10;
 
     @Option(
             names = {"-k", "--key"},
@@ -82,8 +102,21 @@ final class LineForm {
     @Option(
             names = "--skip-lines",
             paramLabel = "N",
-            description = "With --csv: lines above the header, such as a title.")
-    private int skipLines;
+            description =
+                    "With --csv: lines above the header. An evident title is left out without it.")
+    private @Nullable Integer skipLines;
+
+    @Option(
+            names = "--columns",
+            split = ",",
+            paramLabel = "NAME",
+            description = "With --csv: the names of the columns of a file without a header.")
+    private List<String> columns = List.of();
+
+    @Option(
+            names = "--json",
+            description = "The input is a JSON array. Each element becomes a record.")
+    private boolean json;
 
     @Option(
             names = "--delete",
@@ -107,7 +140,15 @@ final class LineForm {
             throw OperationFailure.usage(
                     "--csv, --ndjson and --key-separator exclude each other", "use one of them");
         }
-        if (skipLines < 0 || (skipLines > 0 && !csv) || (timeFormat != null && timeField == null)) {
+        if ((json && (csv || separator != null || values > 0))
+                || (!columns.isEmpty() && !csv)
+                || Set.copyOf(columns).size() < columns.size()) {
+            throw OperationFailure.usage(
+                    "--json reads a file of JSON, and --columns needs --csv and distinct names",
+                    "change the options");
+        }
+        if ((skipLines != null && (skipLines < 0 || (skipLines > 0 && !csv)))
+                || (timeFormat != null && timeField == null)) {
             throw OperationFailure.usage(
                     "--skip-lines needs --csv and a count, and --time-format needs --time-field",
                     "add the missing option");
@@ -138,8 +179,58 @@ final class LineForm {
         return id != null || idField != null;
     }
 
-    int skipLines() {
-        return skipLines;
+    /**
+     * Returns the records of a text, in the form that the options name, or that it evidently has.
+     */
+    EventSource source(
+            InputStream text,
+            IntSupplier longestLine,
+            Function<byte[], Event> toEvent,
+            Consumer<String> say)
+            throws IOException {
+        if (csv) {
+            LineReader lines = new LineReader(new AnyLineEnds(text), longestLine);
+            int title =
+                    skipLines != null
+                            ? skipLines
+                            : columns.isEmpty() ? CsvHead.titleLines(lines, say) : 0;
+            return new CsvSource(lines, longestLine.getAsInt(), toEvent, title, say)
+                    .withColumns(columns);
+        }
+        // One read only: a person who types expects an answer after each line.
+        byte[] head = new byte[HEAD_BYTES];
+        head = Arrays.copyOf(head, Math.max(0, text.read(head)));
+        InputStream all =
+                head.length == 0
+                        ? InputStream.nullInputStream()
+                        : new SequenceInputStream(new ByteArrayInputStream(head), text);
+        if (json || (separator == null && JsonValueSplitter.isNeeded(head, skipsBlank()))) {
+            return new JsonValueSource(all, longestLine.getAsInt(), toEvent);
+        }
+        LineReader lines =
+                new LineReader(
+                        AnyLineEnds.areNeeded(head) ? new AnyLineEnds(all) : all, longestLine);
+        return EventSource.of(
+                lines,
+                skipsBlank(),
+                line -> {
+                    if (lines.line() == 1) {
+                        doubt(line).ifPresent(say);
+                    }
+                    return toEvent.apply(line);
+                });
+    }
+
+    /**
+     * Returns a warning if the first line shows that the file is probably split in the wrong
+     * places.
+     */
+    private static Optional<String> doubt(byte[] line) {
+        String start = new String(line, 0, Math.min(line.length, 16), StandardCharsets.ISO_8859_1);
+        return start.matches("(?s)\\s*\\[\\s*\\{.*")
+                ? Optional.of(
+                        "Line 1 is a JSON array, and becomes one record; --json makes one of each element.")
+                : LineReader.doubt(line);
     }
 
     boolean isCsv() {
@@ -147,7 +238,7 @@ final class LineForm {
     }
 
     /** Whether lines have a structure, so that a blank line is no record. */
-    boolean skipsBlank() {
+    private boolean skipsBlank() {
         return ndjson || separator != null || readsFields();
     }
 

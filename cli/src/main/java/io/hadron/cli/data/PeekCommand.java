@@ -10,11 +10,14 @@ import io.hadron.operations.data.RecordFilter;
 import io.hadron.operations.data.RecordPreview;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.decode.RecordDecoder;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "peek",
@@ -23,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "hadron peek orders; hadron peek orders --last 5; hadron peek orders --from 15m"
         })
 public final class PeekCommand extends CliCommand {
-    private static final int USUAL_COUNT = 10;
+
     private static final int MOST_LAST = 10_000;
 
     @Parameters(index = "0", paramLabel = "STREAM", description = "[NAMESPACE/]NAME")
@@ -45,8 +48,11 @@ public final class PeekCommand extends CliCommand {
     @Option(
             names = {"--count", "--limit"},
             paramLabel = "N",
+            defaultValue = "10",
             description = "Number of records to show (default: 10).")
-    private @Nullable Long count;
+    private long count = 10;
+
+    @Spec private @Nullable CommandSpec self;
 
     @Option(names = "--last", paramLabel = "N", description = "Show the newest N records instead.")
     private @Nullable Integer last;
@@ -75,7 +81,7 @@ public final class PeekCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        if ((count != null && count < 1) || (last != null && (last < 1 || last > MOST_LAST))) {
+        if (count < 1 || (last != null && (last < 1 || last > MOST_LAST))) {
             throw OperationFailure.usage(
                     "--count must be at least 1, --last 1 to " + MOST_LAST, "hadron peek --help");
         }
@@ -106,22 +112,26 @@ public final class PeekCommand extends CliCommand {
      * Without --count it looks for one more record, to say that the output is not the whole stream.
      */
     private void show(Session session, Peek peek, RowPrinter<RecordPreview> rows) {
-        Long wanted = count;
+        boolean asked =
+                Objects.requireNonNull(self)
+                        .commandLine()
+                        .getParseResult()
+                        .hasMatchedOption("--count");
         peek.from(
                 Starts.parse(session, "--from", from),
                 message -> {
-                    if (wanted == null && rows.written() >= USUAL_COUNT) {
+                    if (!asked && rows.written() >= count) {
                         rows.flush();
                         session.say(
                                 "These are the first "
-                                        + USUAL_COUNT
+                                        + count
                                         + " records, and there are more. Raise --count, or get all with: hadron sub "
                                         + stream
                                         + " --from first --to-end");
                         return false;
                     }
                     form.write(rows, message);
-                    return wanted == null || rows.written() < wanted;
+                    return !asked || rows.written() < count;
                 });
     }
 }

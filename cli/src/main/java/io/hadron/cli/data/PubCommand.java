@@ -10,12 +10,9 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.data.AnyLineEnds;
-import io.hadron.operations.data.CsvSource;
 import io.hadron.operations.data.Duplicates;
 import io.hadron.operations.data.EventSource;
 import io.hadron.operations.data.Events;
-import io.hadron.operations.data.LineReader;
 import io.hadron.operations.data.MissingStream;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
@@ -93,7 +90,6 @@ public final class PubCommand extends CliCommand {
     private boolean atomic;
 
     private final Duplicates duplicates = new Duplicates();
-    private boolean firstLine = true;
 
     @Override
     protected int run(Session session) throws Exception {
@@ -127,7 +123,11 @@ public final class PubCommand extends CliCommand {
             EventSource source =
                     input == null
                             ? EventSource.of(utf8(given), value -> event(value, all))
-                            : lines(session, name, input, all);
+                            : form.source(
+                                    input.text(),
+                                    () -> longestLine(session, name),
+                                    line -> event(line, all),
+                                    session::say);
             PubRun run = new PubRun(session, name, quiet, duplicates);
             if (atomic) {
                 run.publishAtomically(source, compression);
@@ -139,31 +139,6 @@ public final class PubCommand extends CliCommand {
             duplicates.report(session, name, form.setsIds());
             return ExitCode.OK;
         }
-    }
-
-    private EventSource lines(Session session, String name, Input input, List<RecordHeader> all) {
-        LineReader lines =
-                new LineReader(
-                        form.isCsv() ? new AnyLineEnds(input.text()) : input.text(),
-                        () -> longestLine(session, name));
-        return form.isCsv()
-                ? new CsvSource(
-                        lines,
-                        longestLine(session, name),
-                        row -> event(row, all),
-                        form.skipLines(),
-                        session::say)
-                : EventSource.of(
-                        lines, form.skipsBlank(), line -> event(checked(session, line), all));
-    }
-
-    /** Warns if the first line shows that the file is probably split in the wrong places. */
-    private byte[] checked(Session session, byte[] line) {
-        if (firstLine) {
-            firstLine = false;
-            LineReader.doubt(line).ifPresent(session::say);
-        }
-        return line;
     }
 
     private static List<byte[]> utf8(List<String> values) {

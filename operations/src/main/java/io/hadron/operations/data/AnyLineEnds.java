@@ -41,4 +41,17 @@ public final class AnyLineEnds extends InputStream {
     public int available() throws IOException {
         return in.available();
     }
+
+    /** Tells whether the start of a text has carriage returns as its only line ends. */
+    public static boolean areNeeded(byte[] head) {
+        boolean found = false;
+        for (int i = 0; i < head.length; i++) {
+            if (head[i] >= 0 && head[i] < ' ' && head[i] != '\r' && head[i] != '\t') {
+                return false;
+            }
+            // A line feed may follow the last byte.
+            found |= head[i] == '\r' && i < head.length - 1;
+        }
+        return found;
+    }
 }

@@ -34,7 +34,7 @@ public final class CsvSource implements EventSource {
     private static final Pattern UNIT = Pattern.compile("\\D{1,6}");
 
     /** A lone # and #17 are usual as the name and the value of a column of numbers. */
-    private static final Pattern COMMENT = Pattern.compile("#+ |#+\\p{L}+:? |//");
+    static final Pattern COMMENT = Pattern.compile("#+ |#+\\p{L}+:? |//");
 
     /** The text was read, but is no row of this file. */
     public static final class Malformed extends IOException {
@@ -98,12 +98,17 @@ public final class CsvSource implements EventSource {
      * @param given the separator; 0 = the first line decides
      */
     public CsvSource withLayout(List<String> names, char given) {
-        columns = List.copyOf(names);
-        headerless = !names.isEmpty();
-        pastHeader = headerless;
         unattended = true;
         separator = given;
         givenSeparator = given;
+        return withColumns(names);
+    }
+
+    /** Names the columns of a file without a header, before the first row is read. */
+    public CsvSource withColumns(List<String> names) {
+        columns = List.copyOf(names);
+        headerless = !names.isEmpty();
+        pastHeader = headerless;
         return this;
     }
 
@@ -261,12 +266,16 @@ public final class CsvSource implements EventSource {
                                 row.chars().filter(c -> c == each).count() == columns.size() - 1)
                         .toArray();
         if (fitting.length > 1 && columns.size() > 1) {
-            throw new Malformed("the row can be divided in several ways; set config.separator");
+            throw new Malformed(
+                    "the row can be divided in several ways; "
+                            + (unattended
+                                    ? "set config.separator"
+                                    : "put quotes around its values"));
         }
         return fitting.length == 0 || columns.size() == 1 ? separatorOf(row) : (char) fitting[0];
     }
 
-    private static char separatorOf(String header) {
+    static char separatorOf(String header) {
         String unquoted = header.replaceAll("\"[^\"]*\"", "");
         int most =
                 SEPARATORS
@@ -338,7 +347,10 @@ public final class CsvSource implements EventSource {
                         && String.join(",", cells).equalsIgnoreCase(String.join(",", columns));
         if (headerless && names) {
             throw new Malformed(
-                    "it is a header; remove config.columns, or set " + words().skipLines());
+                    "it is a header; remove "
+                            + words().columns()
+                            + ", or set "
+                            + words().skipLines());
         }
         if (unattended
                 && cells.size() == 1
@@ -378,7 +390,9 @@ public final class CsvSource implements EventSource {
             throw new Malformed(
                     "the row has "
                             + cells.size()
-                            + (headerless ? " columns, config.columns " : " columns, the header ")
+                            + (headerless
+                                    ? " columns, " + words().columns() + " "
+                                    : " columns, the header ")
                             + columns.size()
                             + (cells.getFirst().startsWith("#")
                                     ? "; remove this line if it is a comment"

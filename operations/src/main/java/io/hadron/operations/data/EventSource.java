@@ -127,9 +127,7 @@ public interface EventSource {
                     throw new OperationFailure(
                             FailureKind.FAILED,
                             e.getMessage() + " [" + ErrorCode.RECORD_TOO_LARGE + "]",
-                            "write one record per line; for a JSON array, run"
-                                    + " jq -c '.[]' FILE first. For larger records, raise the stream's"
-                                    + " maxRecordSize",
+                            "write one record per line, or read a JSON array with --json. For larger records, raise the stream's maxRecordSize",
                             e);
                 } catch (IOException e) {
                     position = from.line() + 1;

@@ -3,6 +3,7 @@ package io.hadron.gateway.records;
 import io.hadron.client.Event;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.AnyLineEnds;
 import io.hadron.operations.data.EventJson;
 import io.hadron.operations.data.EventSource;
 import java.util.function.LongConsumer;
@@ -11,10 +12,12 @@ import java.util.function.LongConsumer;
 final class JsonLines implements Body {
     private final byte[] text;
     private final LongConsumer beforeRecord;
+    private final char lineEnd;
 
     /** The listener gets the size of each line before it is parsed. */
     JsonLines(byte[] text, LongConsumer beforeRecord) {
         this.text = text;
+        this.lineEnd = AnyLineEnds.areNeeded(text) ? '\r' : '\n';
         this.beforeRecord = beforeRecord;
     }
 
@@ -36,7 +39,7 @@ final class JsonLines implements Body {
 
     private int endOfLine(int from) {
         int end = from;
-        while (end < text.length && text[end] != '\n') {
+        while (end < text.length && text[end] != lineEnd) {
             end++;
         }
         return end;

@@ -7,6 +7,7 @@ import io.hadron.gateway.route.Request;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.Events;
+import io.hadron.operations.data.JsonValueSplitter;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.server.gateway.HttpExchange;
 import java.io.UncheckedIOException;
@@ -18,11 +19,17 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The records of one request, with its parameters applied, and the memory that they need. */
 public final class Upload {
     static final String NDJSON = "application/x-ndjson";
+
+    /** JSON Lines has no registered type, so programs use several. */
+    private static final Pattern LINES =
+            Pattern.compile("(application|text)/(x-)?(ndjson|jsonl|json-?lines)");
+
     static final String EVENT = "application/cloudevents+json";
     static final String BATCH = "application/cloudevents-batch+json";
 
@@ -69,7 +76,7 @@ public final class Upload {
         boolean structured = type.equals(EVENT) || type.equals(BATCH);
         // The data of a binary event may be NDJSON.
         boolean binary = !structured && request.header("ce-specversion") != null;
-        boolean json = structured || (type.equals(NDJSON) && !binary);
+        boolean json = structured || (LINES.matcher(type).matches() && !binary);
         byte[] bytes = json ? BodyText.of(request) : request.body();
         this.bodyBytes = bytes.length;
         if (request.has(DELETE) && request.get(DELETE)) {
@@ -78,10 +85,16 @@ public final class Upload {
             this.body =
                     structured
                             ? new CloudEventsJson(bytes, type.equals(BATCH), this::beforeRecord)
-                            : new JsonLines(bytes, this::beforeRecord);
+                            : JsonValueSplitter.isNeeded(bytes, true)
+                                    ? new JsonValues(bytes, this::beforeRecord)
+                                    : new JsonLines(bytes, this::beforeRecord);
         } else {
             // A record that is larger than the publisher's buffer gets a batch beyond it.
             charge.accept(bytes.length);
+            if (!binary && (type.equals("text/csv") || type.equals("text/tab-separated-values"))) {
+                request.say(
+                        "The whole table is one record. For a record of each row, send NDJSON, or use hadron pub --csv.");
+            }
             this.body = Body.of(whole(request, bytes, binary));
         }
     }

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class PublishTest {
@@ -234,5 +236,27 @@ class PublishTest {
         }
         stream.lines("", "{\"key\":\"b\",\"value\":1}\n{\"value\":2}").error(400);
         assertThat(stream.get("").ok().findValues("value")).hasToString("[\"\", null]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'value':'a'}\n{'value':'b]'}\n",
+                "{'value':'a'}\r{'value':'b]'}\r",
+                "[{'value':'a'},{'value':'b]'}]",
+                "[\n  {\n    'value': 'a'\n  },\n  {'value':'b]'}\n]\n",
+                "{\n 'value':'a'\n}\n{\n 'value':'b]'\n}"
+            })
+    void jsonLinesAndArraysAreRecords(String body) {
+        TestStream stream = TestStream.of("");
+        stream.post("", "application/jsonl", body.replace('\'', '"').getBytes(UTF_8)).ok();
+        assertThat(TestStream.valuesOf(stream.get(""))).containsExactly("a", "b]");
+    }
+
+    @Test
+    void anArrayThatIsCutOffPublishesNothing() {
+        TestStream stream = TestStream.of("");
+        stream.lines("", "[\n{\"value\":\"a\"},\n").error(400);
+        assertThat(stream.get("").ok()).isEmpty();
     }
 }

@@ -313,7 +313,7 @@ class RecordsTest {
     @Test
     void aFileThatIsProbablySplitWronglyGetsAWarning() {
         String stream = NODE.namespaceWithOrders() + "/orders";
-        assertThat(NODE.runWith("one\rtwo\r", "pub", stream).err()).contains("carriage return");
+        assertThat(NODE.runWith("one\rtwo\n", "pub", stream).err()).contains("carriage return");
         assertThat(NODE.runWith("o\0n\0e\0\n\0", "pub", stream).err()).contains("UTF-16");
         assertThat(NODE.runWith("one\r\ntwo\r\n", "pub", stream).err())
                 .doesNotContain("carriage return", "UTF-16");
