@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { ActionDialog } from '../../kit/action-dialog.js';
 import { send } from '../../kit/api.js';
-import { Button, Field, onValue } from '../../kit/controls.js';
+import { Button, Check, Field, onValue } from '../../kit/controls.js';
 import { count, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Facts } from '../../kit/page.js';
@@ -42,9 +42,12 @@ export function redriveNeeds(owner, target) {
 export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPart, onClose }) {
   const { letter = [], reason = [] } = choice;
   const [other, setOther] = useState('');
+  const [everyone, setEveryone] = useState(false);
   const to = other && (other.includes('/') ? other : `${owner.namespace}/${other}`);
   const route = `${lettersRoute(owner)}/redrive`;
-  const query = { pipeline: owner.pipeline, letter, reason, to };
+  const reopens = owner.pipeline && !to;
+  const allGroups = everyone && !to && !reopens;
+  const query = { pipeline: owner.pipeline, letter, reason, to, allGroups };
 
   /** @param {(text: string) => void} progress @param {AbortSignal} signal */
   async function run(progress, signal) {
@@ -66,19 +69,20 @@ export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPar
   }
 
   const chosen = letter.length ? plural(letter.length, 'letter') : 'all unsent letters';
-  const reopens = owner.pipeline && !to;
   const destination = reopens
     ? { kind: 'Pipeline', target: `${owner.namespace}/${owner.name}` }
     : { kind: 'Stream', target: to || source };
   const effect = reopens
     ? 'Without one, the instances go on with their idempotency keys. Below feature level 13, new instances start.'
-    : `All groups and pipelines of ${to || source || 'the stream'} get the messages, as new ones.`;
+    : to || allGroups
+      ? `All groups and pipelines of ${to || source || 'the stream'} get the messages, as new ones.`
+      : `Only the group ${owner.name} gets the messages. Readers and Kafka's groups see them as new records.`;
   const keyed = rows.filter((row) => row.key && letter.includes(row.letter));
   return html`
     <${ActionDialog} label="Redrive" title="Redrive ${chosen}${reason.length ? ' with this reason' : ''}?"
       needs=${redriveNeeds(owner, to || source)} request=${{ method: 'POST', path: route, query }} run=${run}
       command=${['dlq', 'redrive', ownerWord(owner), ...letter.map((place) => `--letter=${place}`),
-        ...reason.map((text) => `--reason=${text}`), to && `--to=${to}`]}
+        ...reason.map((text) => `--reason=${text}`), to && `--to=${to}`, allGroups && '--all-groups']}
       done=${summary} onClose=${onClose}
       result=${(/** @type {Result} */ total) => html`<${Outcome} ...${total} ...${destination} />`}>
       <${Facts} items=${[
@@ -91,6 +95,8 @@ export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPar
       <${Field} label="Send to another stream (optional)" hint=${effect}>
         <input placeholder=${source} value=${other} onInput=${onValue((text) => setOther(text.trim()))} />
       <//>
+      ${!to && !reopens && html`
+        <${Check} checked=${everyone} onChange=${setEveryone}>Other groups and pipelines get them again too<//>`}
     <//>`;
 }
 

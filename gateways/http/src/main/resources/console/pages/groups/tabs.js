@@ -145,6 +145,8 @@ function Partitions({ group }) {
     countColumn('In flight', (row) => row.inFlight),
     { ...countColumn('Waiting', (row) => row.waiting), optional: true },
     { ...countColumn('Redelivered', (row) => row.redelivered), optional: true },
+    ...(group.partitions.some((row) => row.postponed) ? [countColumn('Postponed', (row) => row.postponed)] : []),
+    ...(group.partitions.some((row) => row.unmatched) ? [countColumn('Unmatched', (row) => row.unmatched)] : []),
     countColumn('Lag', (row) => row.lag),
     { ...countColumn('Lag in time', (row) => row.lagMs), cell: lagTime },
   ];

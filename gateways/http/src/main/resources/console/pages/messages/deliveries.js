@@ -36,6 +36,7 @@ const STATES = {
   LOCKED: { text: 'Ack is not committed', tone: 'warning', icon: 'lock' },
   DEAD_LETTERING: { text: 'Given up', tone: 'bad' },
   FINISHED: { text: 'Finished', icon: 'circle-check' },
+  UNMATCHED: { text: 'Not for this group', icon: 'skip-forward' },
   REMOVED: { text: 'Removed', icon: 'trash-2' },
   NONE: { text: 'No instance' },
   RUNNING: { text: 'Running', tone: 'accent' },

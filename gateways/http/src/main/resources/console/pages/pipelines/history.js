@@ -1,4 +1,4 @@
-import { duration, plural } from '../../kit/format.js';
+import { count, duration, plural } from '../../kit/format.js';
 import { classes, html } from '../../kit/html.js';
 import { Icon } from '../../kit/icon.js';
 import { href, hrefWith, objectHref } from '../../kit/router.js';
@@ -13,7 +13,7 @@ import { lookOf } from './model.js';
 
 const ORDERS = ['RETRIED', 'RERUN', 'REVISED', 'COMPENSATING', 'RESOLVED', 'REDRIVEN'];
 const ENDS = ['DONE', 'GIVEN_UP', 'PARKED'];
-const TEXT_IN_WORDS = ['DEAD_LETTERED', 'REVISED'];
+const TEXT_IN_WORDS = ['DEAD_LETTERED', 'REVISED', 'DROPPED'];
 
 /** @param {Line} step @param {InstanceHistory} instance */
 function words(step, instance) {
@@ -28,6 +28,9 @@ function words(step, instance) {
       return `done in ${took}${attempt > 1 ? `, at attempt ${attempt}` : ''}`;
     case 'FAILED': return `${attempt === 0 ? 'wait' : `attempt ${attempt}`} failed after ${took}`;
     case 'INTERRUPTED': return `attempt ${attempt} was interrupted, and does not count`;
+    case 'POSTPONED': return `postponed${attempt > 1 ? `, ${count(attempt)} times so far` : ''}`;
+    case 'DROPPED': return html`dropped <${Text} mono value=${text} />, which only a newer revision declares`;
+    case 'LATE_RESULT': return 'a result came too late; the stage will not be compensated';
     case 'REDRIVEN': return 'redriven from the dead letters, with the same idempotency keys';
     case 'RECEIVED': return 'event received';
     case 'GIVEN_UP': return 'given up';
@@ -41,18 +44,18 @@ function words(step, instance) {
 }
 
 /** @param {string} stage @param {InstanceStageOutput} output */
-function outputLink(stage, { name, stream, partition, offset, placed, count }) {
-  const value = `${stage}.${name}${count === null ? '' : '[0]'}`;
+function outputLink(stage, { name, stream, partition, offset, placed, count: records }) {
+  const value = `${stage}.${name}${records === null ? '' : '[0]'}`;
   const message = offset >= 0 && `${partition}/${offset}`;
   const place = html`
-    ${Number(count) > 1 && 'the first at '}
+    ${Number(records) > 1 && 'the first at '}
     <a class="mono" href=${objectHref('Stream', stream, { message })}>${stream}/${message || partition}</a>
     ${!placed && html`<span class="muted"> is on its way</span>`}`;
   return html`
     <div>
       <span class="muted">output ${name}: </span>
-      ${count !== null && `${plural(count, 'record')}${count > 0 ? ', ' : ''}`}
-      ${count !== 0 && (stream ? place : html`<a href=${hrefWith({ value })}>for later stages only</a>`)}
+      ${records !== null && `${plural(records, 'record')}${records > 0 ? ', ' : ''}`}
+      ${records !== 0 && (stream ? place : html`<a href=${hrefWith({ value })}>for later stages only</a>`)}
     </div>`;
 }
 

@@ -50,6 +50,7 @@ export function StageDetails({ pipeline, spec, name }) {
     ['Timeout', timeout],
     ['Attempts', retry && `up to ${count(retry.maxAttempts)}`],
     ['Back-off', retry?.backoff && `${retry.backoff.from} to ${retry.backoff.to}`],
+    ['Postponements end after', retry?.within],
     ['Unknown outcome', retry?.onUnknown === 'park' && 'parks the stage'],
     ['Needs', declared?.dependencies?.join(', ')],
     ['Uses', declared?.uses?.join(', ')],

@@ -152,7 +152,11 @@ function explain(instance, state, revision) {
         action: behind && html`<${Button} href=${instanceHref(pipeline, behind)}>Open ${behind}<//>`,
       };
     case 'DELAYED':
-      return { title: html`Its event is due <${Countdown} instance=${instance} until=${instance.delayedUntil} />` };
+      return {
+        title: html`
+          ${instance.stages.some((stage) => stage.at) ? `Postponed at ${at}: it goes on` : 'Its event is due'}
+          ${' '}<${Countdown} instance=${instance} until=${instance.delayedUntil} />`,
+      };
     case 'QUEUED':
       return { title: 'Waits until fewer than maxParallel instances run' };
     case 'RUNNING':
