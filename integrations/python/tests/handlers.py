@@ -40,7 +40,7 @@ def end(value: str) -> dict[str, object]:
         case "retry":
             raise Retry("busy", after=0)
         case "later":
-            raise Later("429", after=0)
+            raise Later("429", after="Wed, 21 Oct 2015 07:28:00 GMT")
         case "reject":
             raise Reject("no such card")
         case "block":

@@ -76,16 +76,21 @@ export class Retry extends Error {
   }
 }
 
+const USUAL_DELAY_MS = 10_000;
+const LONGEST_DELAY_MS = 7 * 86_400_000;
+
 /** Not now: this attempt has had no effect, and does not count. The work comes again `afterMs` later. */
 export class Later extends Error {
   override name = 'Later';
   /** @internal */
   readonly delay: string;
 
-  constructor(reason: string, options: ErrorOptions & { afterMs: number }) {
+  constructor(reason: string, options: ErrorOptions & { afterMs?: number } = {}) {
     super(reason, options);
     checkNames(options, 'afterMs', 'cause');
-    this.delay = duration(options.afterMs);
+    // A bad number, as from a missing header, must not turn the first rate limit into a failure of healthy work.
+    const ms = Number(options.afterMs);
+    this.delay = duration(Number.isNaN(ms) ? USUAL_DELAY_MS : Math.min(Math.max(ms, 0), LONGEST_DELAY_MS));
   }
 }
 

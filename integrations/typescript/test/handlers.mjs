@@ -27,7 +27,7 @@ async function handle(work) {
   }
   if (value === 'throw') throw new Error('half a character: \ud83d');
   if (value === 'retry') throw new Retry('busy', { afterMs: 0 });
-  if (value === 'later') throw new Later('429', { afterMs: 0 });
+  if (value === 'later') throw new Later('429', { afterMs: -1 });
   if (value === 'reject') throw new Reject('no such card');
   while (value === 'block' && !existsSync('release')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
   return { out: value in wrong ? wrong[value] : value };

@@ -1,6 +1,9 @@
 """The errors of requests, and the exceptions with which a handler gives its verdict."""
 
 import json
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from email.utils import parsedate_to_datetime
 from enum import StrEnum
 
 from . import wire
@@ -63,20 +66,40 @@ class Reject(Exception):
     """Gives a message or task up. For a task, this promises that no attempt has had an effect."""
 
 
+_USUAL_DELAY = 10.0
+_LONGEST_DELAY = 7 * 86_400.0
+Delay = float | timedelta | str | None
+"""Seconds, or the value of a header Retry-After."""
+
+
+def _delay(after: Delay) -> str:
+    """Never raises: an error here would turn the first rate limit into a failure of healthy work."""
+    seconds = _USUAL_DELAY
+    if isinstance(after, timedelta):
+        seconds = after.total_seconds()
+    elif after is not None:
+        try:
+            seconds = float(after)
+        except (TypeError, ValueError):
+            with suppress(TypeError, ValueError):
+                seconds = (parsedate_to_datetime(str(after)) - datetime.now(UTC)).total_seconds()
+    return duration(min(seconds, _LONGEST_DELAY) if seconds > 0 else 0)
+
+
 class Retry(Exception):
     """Fails the attempt. The next one follows `after` seconds later, or after the declared back-off."""
 
-    def __init__(self, reason: str = "the handler asked for a retry", *, after: float | None = None) -> None:
+    def __init__(self, reason: str = "the handler asked for a retry", *, after: Delay = None) -> None:
         super().__init__(reason)
-        self.delay = None if after is None else duration(after)
+        self.delay = None if after is None else _delay(after)
 
 
 class Later(Exception):
     """Not now: this attempt has had no effect, and does not count. The work comes again `after` seconds later."""
 
-    def __init__(self, reason: str = "the handler asked for patience", *, after: float) -> None:
+    def __init__(self, reason: str = "the handler asked for patience", *, after: Delay = None) -> None:
         super().__init__(reason)
-        self.delay = duration(after)
+        self.delay = _delay(after)
 
 
 _TYPES: dict[int, type[HadronError]] = {

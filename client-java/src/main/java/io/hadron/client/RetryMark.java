@@ -23,8 +23,10 @@ enum RetryMark {
     }
 
     Duration put(Duration delay) {
-        Checks.notNegative("delay", delay);
-        return offset.plus(delay.compareTo(LONGEST) < 0 ? delay : LONGEST);
+        // A time that has just passed must not turn a postponement into a failure.
+        return delay.isNegative()
+                ? offset
+                : offset.plus(delay.compareTo(LONGEST) < 0 ? delay : LONGEST);
     }
 
     boolean isOn(@Nullable Duration delay) {

@@ -52,6 +52,14 @@ public interface StageTask {
         return 0;
     }
 
+    /**
+     * Tells whether the node drops outputs that only a newer revision declares. It does from
+     * feature level 19 on.
+     */
+    default boolean dropsNewerOutputs() {
+        return false;
+    }
+
     /** Returns the number of this attempt, from 1. A postponed attempt keeps its number. */
     int attempt();
 

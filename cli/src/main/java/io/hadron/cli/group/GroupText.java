@@ -56,6 +56,7 @@ public final class GroupText {
                 + stuck(rows)
                 + transactions(group)
                 + heldBack(group)
+                + count("deleted before they were finished", rows, GroupPartition::skipped)
                 + count("unmatched", rows, GroupPartition::unmatched)
                 + count("postponed", rows, GroupPartition::postponed)
                 + "\n\n"

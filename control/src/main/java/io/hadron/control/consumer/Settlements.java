@@ -19,6 +19,7 @@ import io.hadron.proto.wire.SettleRequest;
 import io.hadron.proto.wire.SettleResponse;
 import io.hadron.proto.wire.Settlement;
 import io.hadron.proto.wire.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -82,7 +83,7 @@ public final class Settlements {
                 .leader()
                 .step(
                         new ConsumerInput.Settle(
-                                channel.group(), member, items, laterWithinMs(channel)),
+                                channel.group(), member, items, laterWithinMs(channel), keptMs()),
                         new ConsumerReply() {
                             @Override
                             public boolean isAwaited() {
@@ -111,6 +112,13 @@ public final class Settlements {
                                 reply.fail(failure);
                             }
                         });
+    }
+
+    private long keptMs() {
+        var partition = controller.partition();
+        SchemaObject.StreamInfo stream = partition.metadata().stream(partition.place().name());
+        Duration kept = stream == null ? null : stream.spec().retention().time();
+        return kept == null ? Long.MAX_VALUE : kept.toMillis();
     }
 
     private long laterWithinMs(DeliveryChannel channel) {

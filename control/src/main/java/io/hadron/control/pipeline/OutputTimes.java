@@ -41,8 +41,10 @@ final class OutputTimes {
         if (!batch.hasDelays()) {
             return null;
         }
-        long dueMs =
-                ReservedHeaders.number(Events.record(output).header(ReservedHeaders.DELIVER_AT));
-        return RecordTime.problemOfDelay(dueMs, timestamp, retentionMs, nowMs);
+        ByteBuffer due = Events.record(output).header(ReservedHeaders.DELIVER_AT);
+        return due == null
+                ? null
+                : RecordTime.problemOfDelay(
+                        ReservedHeaders.number(due), timestamp, retentionMs, nowMs);
     }
 }

@@ -1,7 +1,9 @@
 package io.hadron.control.stream;
 
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.TypePattern;
 import io.hadron.proto.batch.BatchView;
@@ -17,12 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Tells which records of a stream are for one group or pipeline.
  *
  * @param reader {@code Group/name} or {@code Pipeline/name}
- * @param stream its full name; empty = a redriven record is for all, as below feature level 19
+ * @param streams the stream's full name, and that of its source; none = a redriven record is for
+ *     all, as below feature level 19
  * @param types empty = all
  */
-public record RecordAudience(String reader, String stream, List<TypePattern> types) {
+public record RecordAudience(String reader, List<String> streams, List<TypePattern> types) {
     /** Takes every record. */
-    public static final RecordAudience ANY = new RecordAudience("", "", List.of());
+    public static final RecordAudience ANY = new RecordAudience("", List.of(), List.of());
 
     /** Returns the audience of a group, which takes all records if it is deleted. */
     public static RecordAudience ofGroup(ReadablePartition partition, ObjectId id) {
@@ -45,8 +48,22 @@ public record RecordAudience(String reader, String stream, List<TypePattern> typ
         boolean addresses = partition.metadata().featureLevel() >= FeatureLevel.HANDLERS;
         return new RecordAudience(
                 reader,
-                addresses ? partition.place().name().toString() : "",
+                addresses ? names(partition) : List.of(),
                 types.stream().map(TypePattern::parse).toList());
+    }
+
+    private static List<String> names(ReadablePartition partition) {
+        QualifiedName own = partition.place().name();
+        SchemaObject.StreamInfo stream = partition.metadata().stream(own);
+        MirrorSpec source =
+                stream == null
+                        ? null
+                        : stream.spec().isMirror()
+                                ? stream.spec().mirror()
+                                : stream.copy().promotedFrom();
+        return source instanceof MirrorSpec.Linked linked
+                ? List.of(own.toString(), linked.sourceName())
+                : List.of(own.toString());
     }
 
     public boolean takes(BatchView batch, RecordView record) {
@@ -57,9 +74,13 @@ public record RecordAudience(String reader, String stream, List<TypePattern> typ
 
     /** Returns the only reader of a redriven record, or null. */
     public @Nullable String addressee(BatchView batch, RecordView record) {
-        return batch.hasDelays() && !stream.isEmpty()
-                ? RedriveAddress.readerOf(record, stream)
-                : null;
+        for (int i = 0; batch.hasDelays() && i < streams.size(); i++) {
+            String addressee = RedriveAddress.readerOf(record, streams.get(i));
+            if (addressee != null) {
+                return addressee;
+            }
+        }
+        return null;
     }
 
     private boolean hasType(RecordView record) {

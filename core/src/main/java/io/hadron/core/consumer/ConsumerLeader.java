@@ -71,7 +71,10 @@ final class ConsumerLeader {
         }
         trim(turn, firstOffset);
         last.forEach((group, ranges) -> DeadLetters.giveUpExhausted(turn, group, ranges));
-        forEachGroup((group, leader) -> DeadLetters.ask(turn, group, leader));
+        forEachGroup((group, leader) -> {
+            leader.suspects.assumeAtTermBegin(group);
+            DeadLetters.ask(turn, group, leader);
+        });
         return turn.done();
     }
 
@@ -243,7 +246,7 @@ final class ConsumerLeader {
                     new ConsumerOutcome.LimitExceeded("ranges", ConsumerLimits.MAX_SETTLE_RANGES));
         } else {
             new Settler(turn, group, leader(input.group()), input.member())
-                    .settle(input.items(), input.laterWithinMs());
+                    .settle(input.items(), input.laterWithinMs(), input.keptMs());
         }
     }
 

@@ -32,14 +32,20 @@ final class DeliveryPlanner {
             long readable = request.limit().readableFrom(group.id());
             due = due.first() < readable ? due.minus(due.below(readable)) : due;
         }
-        if (leader.suspects.bound() > 0 && !group.settings().strictOrder() && !due.isEmpty()) {
+        if (leader.suspects.bound() > 0
+                && leader.suspects.isolates(member)
+                && !group.settings().strictOrder()
+                && !due.isEmpty()) {
             long wide = most + leader.suspects.bound();
             OffsetRanges all =
                     group.waiting()
                             .due(request.nowMs(), wide, (int) Math.min(wide, Integer.MAX_VALUE));
             all = all.minus(all.below(due.first()));
             OffsetRanges suspects = leader.suspects.among(all);
-            long free = suspects.isEmpty() ? -1 : leader.suspects.freeMember(group, leader);
+            long free =
+                    suspects.isEmpty()
+                            ? -1
+                            : leader.suspects.freeMember(group, leader, request.nowMs());
             if (free >= 0) {
                 return open(
                         leader,
@@ -48,7 +54,7 @@ final class DeliveryPlanner {
                                 free,
                                 request.id(),
                                 false,
-                                OffsetRanges.single(suspects.first())));
+                                OffsetRanges.single(leader.suspects.next(suspects))));
             }
             due = all.minus(suspects).lowest(most, ConsumerLimits.MAX_DELIVERY_RANGES);
         }

@@ -160,7 +160,7 @@ final class HandOut {
                         && leader.suspects.has(delivery.first())
                         && leader.suspects.isolates(plan.member());
         if (suspect) {
-            leader.suspects.delivered(plan.member(), number);
+            leader.suspects.delivered(plan.member(), delivery, turn.nowMs());
         }
         turn.effect(
                 new ConsumerEffect.Deliver(

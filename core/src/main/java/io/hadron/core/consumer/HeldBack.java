@@ -166,10 +166,21 @@ final class HeldBack {
         }
     }
 
+    /** Lets later messages pass failed ones, which stay unfinished. */
+    void leaveLanes(OffsetRanges ranges) {
+        for (int i = 0; i < ranges.size(); i++) {
+            leaveLanes(ranges.from(i), ranges.to(i));
+        }
+    }
+
     void leave(long from, long to) {
         if (!postponed.isEmpty()) {
             postponed.removeAny(from, to);
         }
+        leaveLanes(from, to);
+    }
+
+    private void leaveLanes(long from, long to) {
         lanes.leave(from, to, first -> releaseBehind(OffsetRanges.single(first)));
     }
 

@@ -93,8 +93,10 @@ final class MessagesInFlight {
             case TAKEN -> throw new IllegalStateException("handled above");
         }
         leave(delivery, ranges);
-        if (item.kind() != ConsumerEntry.SettledKind.RETRY || settings.byKey() == OnFailure.SKIP) {
+        if (item.kind() != ConsumerEntry.SettledKind.RETRY) {
             heldBack.leave(ranges);
+        } else if (settings.byKey() == OnFailure.SKIP) {
+            heldBack.leaveLanes(ranges);
         }
     }
 
@@ -106,7 +108,7 @@ final class MessagesInFlight {
         OffsetRanges ranges = item.ranges().isEmpty() ? liveRanges(delivery) : item.ranges();
         wait(delivery, ranges, 0);
         if (cause == ConsumerEntry.ReturnCause.TIMED_OUT && settings.byKey() == OnFailure.SKIP) {
-            heldBack.leave(ranges.minus(delivery.bufferedIn(ranges)));
+            heldBack.leaveLanes(ranges.minus(delivery.bufferedIn(ranges)));
         }
         heldBack.cameBack(ranges);
         leave(delivery, ranges);

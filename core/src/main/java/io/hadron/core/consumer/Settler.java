@@ -31,6 +31,7 @@ final class Settler {
     private final GroupLeader leader;
     private final long member;
     private long laterWithinMs;
+    private long keptMs;
     private final List<SettledItem> settled = new ArrayList<>();
     private final List<SettleItem> returned = new ArrayList<>(0);
     private final List<GivenUp> givenUp = new ArrayList<>();
@@ -42,7 +43,8 @@ final class Settler {
         this.member = member;
     }
 
-    void settle(List<SettleItem> items, long withinMs) {
+    void settle(List<SettleItem> items, long withinMs, long streamKeepsMs) {
+        keptMs = streamKeepsMs;
         laterWithinMs = withinMs;
         List<SettleItemResult> results = new ArrayList<>(items.size());
         for (SettleItem item : items) {
@@ -242,11 +244,19 @@ final class Settler {
                         SettleItem.MAX_DELAY_MS,
                         Postponement.delayMs(item.delayMs(), turn.nowMs() + 31 * ranges.first()));
         boolean supported = laterWithinMs != ConsumerInput.Settle.NO_LATER;
-        OffsetRanges overdue =
+        // Retention must not take a message before it can become a dead letter. The other half is
+        // for its age and its attempts.
+        long waitsMs = keptMs / 2 - delayMs;
+        boolean outlasts =
                 supported
+                        && group.settings().givesUpAfterFailure(Integer.MAX_VALUE)
+                        && waitsMs < laterWithinMs;
+        long boundMs = outlasts ? waitsMs : laterWithinMs;
+        OffsetRanges overdue =
+                supported && boundMs > 0
                         ? group.heldBack()
                                 .postponed()
-                                .select(ranges, sinceMs -> turn.nowMs() - sinceMs >= laterWithinMs)
+                                .select(ranges, sinceMs -> turn.nowMs() - sinceMs >= boundMs)
                         : ranges;
         if (overdue.count() < ranges.count()) {
             settled(
@@ -258,14 +268,16 @@ final class Settler {
         }
         String reason =
                 supported
-                        ? Postponement.overdue("laterWithin", item.reason())
+                        ? Postponement.overdue(
+                                outlasts ? "half of the stream's retention.time" : "laterWithin",
+                                item.reason())
                         : Postponement.unsupported(item.reason());
         nack(
                 new SettleItem(
                         item.token(),
                         SettleItem.SettleAction.NACK,
                         overdue,
-                        delayMs,
+                        outlasts ? SettleItem.BACKOFF : delayMs,
                         reason.substring(
                                 0, Math.min(reason.length(), SettleItem.MAX_REASON_LENGTH))),
                 delivery,

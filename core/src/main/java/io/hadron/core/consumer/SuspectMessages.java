@@ -15,15 +15,20 @@ final class SuspectMessages {
     private static final long LOST_ONCE = 0;
     private static final long SUSPECT = 1;
 
-    private static final long NO_DELIVERY = 0;
+    /** A suspect that hangs its handler keeps the others waiting no longer than this. */
+    private static final long LONGEST_TURN_MS = 5 * 60_000;
+
+    private record Turn(long delivery, long endMs) {}
 
     private final WaitingRuns lost = new WaitingRuns();
 
-    /** The number of the last delivery of a suspect, for each member that isolates them. */
-    private final SortedMap<Long, Long> isolating = new TreeMap<>();
+    /** The last delivery of a suspect, for each member that isolates them. */
+    private final SortedMap<Long, Turn> isolating = new TreeMap<>();
+
+    private long lastOffset = -1;
 
     void isolateAt(long member) {
-        isolating.put(member, NO_DELIVERY);
+        isolating.put(member, new Turn(0, 0));
     }
 
     void left(long member) {
@@ -49,6 +54,18 @@ final class SuspectMessages {
             add(guilty, SUSPECT);
             add(all.minus(guilty), LOST_ONCE);
         }
+    }
+
+    /** An earlier leader may have lost workers with the messages that have one attempt left. */
+    void assumeAtTermBegin(GroupState group) {
+        group.waiting()
+                .visit((from, to, attempts, _) -> {
+                    if (attempts > 0
+                            && group.settings().givesUpAfterFailure(attempts + 1)
+                            && !group.settings().exhausted(attempts)) {
+                        lost.add(from, to, 0, SUSPECT);
+                    }
+                });
     }
 
     private void add(OffsetRanges ranges, long kind) {
@@ -88,18 +105,29 @@ final class SuspectMessages {
         return !lost.isEmpty() && !among(OffsetRanges.single(offset)).isEmpty();
     }
 
-    /** Returns a member that may get a suspect now, or -1. */
-    long freeMember(GroupState group, GroupLeader leader) {
-        for (Map.Entry<Long, Long> member : isolating.entrySet()) {
-            if (leader.isReady(member.getKey())
-                    && group.inFlight().get(member.getValue()) == null) {
+    /**
+     * Returns a member that may get a suspect now; or -1, and sets the deadline for another look.
+     */
+    long freeMember(GroupState group, GroupLeader leader, long nowMs) {
+        for (Map.Entry<Long, Turn> member : isolating.entrySet()) {
+            Turn turn = member.getValue();
+            if (turn.endMs > nowMs && group.inFlight().get(turn.delivery) != null) {
+                leader.deadline(turn.endMs);
+            } else if (leader.isReady(member.getKey())) {
                 return member.getKey();
             }
         }
         return -1;
     }
 
-    void delivered(long member, long number) {
-        isolating.put(member, number);
+    /** Goes round, so that the guilty message is not the first for each new worker. */
+    long next(OffsetRanges due) {
+        OffsetRanges later = due.minus(due.below(lastOffset + 1));
+        return (later.isEmpty() ? due : later).first();
+    }
+
+    void delivered(long member, Delivery delivery, long nowMs) {
+        lastOffset = delivery.first();
+        isolating.put(member, new Turn(delivery.number(), nowMs + LONGEST_TURN_MS));
     }
 }

@@ -147,10 +147,7 @@ final class StageResults {
         return type == String.class ? "text/plain; charset=utf-8" : "application/json";
     }
 
-    /**
-     * Throws if no result of the method could complete the task. The node decides on further
-     * outputs.
-     */
+    /** Throws if no result of the method could complete the task. */
     void check(StageTask task) {
         if (returnsOutcome) {
             return;
@@ -164,6 +161,11 @@ final class StageResults {
                                 + (names.isEmpty()
                                         ? "; return void"
                                         : "; return a record with @StageOutputs"));
+            }
+            if (!part.omissible
+                    && !names.contains(part.nameIn(task))
+                    && !task.dropsNewerOutputs()) {
+                throw mismatch("returns " + part.name + ", but the outputs are " + names);
             }
         }
         task.declaredOutputs().forEach(output -> check(task, output));

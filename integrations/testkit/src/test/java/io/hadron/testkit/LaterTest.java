@@ -2,6 +2,7 @@ package io.hadron.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.client.Event;
 import io.hadron.client.Outcome;
 import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
@@ -133,5 +134,55 @@ class LaterTest extends LocalTest {
         assertThat(hadron.outputs("letters"))
                 .map(letter -> letter.header("hadron-dl-reason"))
                 .containsExactly("still postponed after laterWithin");
+    }
+
+    @Test
+    void theBoundOfAMessageOutlastsItsFailures() {
+        hadron.applyYaml(
+                "{kind: Group, metadata: {name: g}, spec: {stream: in, ordering: key, onFailure: skip, maxDeliveries: 3, laterWithin: 1h, deadLetter: letters}}");
+        hadron.subscription("in").group("g").handle(_ -> Outcome.later(MINUTE));
+        publish("k", "v");
+        hadron.advance(Duration.ofMinutes(66));
+        assertThat(values("letters")).containsExactly("v");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40})
+    void aMessageIsNotPostponedBeyondItsRetention(int hours) {
+        hadron.applyYaml(
+                """
+                {kind: Stream, metadata: {name: brief}, spec: {retention: {time: 1d}}}
+                ---
+                {kind: Group, metadata: {name: g}, spec: {stream: brief, deadLetter: letters}}
+                """);
+        hadron.subscription("brief").group("g").handle(_ -> Outcome.later(Duration.ofHours(hours)));
+        hadron.publish("brief", Event.record("k", "v"));
+        hadron.advance(Duration.ofHours(13));
+        assertThat(hadron.outputs("letters"))
+                .map(letter -> letter.header("hadron-dl-reason"))
+                .singleElement()
+                .asString()
+                .contains("retention.time");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOverduePostponementAddsNoDoubt(boolean failsOnce) {
+        pipeline(
+                "stages: [{name: a, retry: {maxAttempts: 5, within: 1h}}, {name: undo, onFailure: [a]}]");
+        stage(task ->
+                failsOnce && task.attempt() == 2
+                        ? StageOutcome.retryLater(MINUTE)
+                        : StageOutcome.later(MINUTE));
+        List<Boolean> uncertain = new CopyOnWriteArrayList<>();
+        work(
+                "undo",
+                task -> {
+                    uncertain.add(task.causeUncertain());
+                    return StageOutcome.done();
+                });
+        publish("k", "v");
+        hadron.advance(Duration.ofHours(2));
+        assertThat(uncertain).containsExactly(failsOnce);
     }
 }

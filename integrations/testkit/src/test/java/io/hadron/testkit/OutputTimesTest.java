@@ -133,4 +133,20 @@ class OutputTimesTest extends LocalTest {
         assertThat(state(publish("k", null))).isEqualTo("DONE");
         assertThat(hadron.outputs("table")).singleElement().matches(Message::isTombstone);
     }
+
+    @Test
+    void theAddressOfARedriveIsNoDelay() {
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: out}]}]");
+        work(
+                "a",
+                _ ->
+                        StageOutcome.done()
+                                .output(
+                                        "o",
+                                        Event.record(null, "v")
+                                                .header(
+                                                        "hadron-redriven-for",
+                                                        "default/in/Group/g/00000000")));
+        assertThat(state(publish("k", "v"))).isEqualTo("DONE");
+    }
 }

@@ -101,8 +101,9 @@ public final class JsonValueSource implements EventSource {
 
     @Override
     public boolean hasBuffered() throws IOException {
+        JsonValueSplitter ahead = new JsonValueSplitter();
         for (int i = at; i < limit; i++) {
-            if (buffer[i] == '}' || buffer[i] == '"') {
+            if (ahead.take(buffer[i]) && !ahead.isInValue()) {
                 return true;
             }
         }

@@ -1,5 +1,6 @@
 package io.hadron.operations.data;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -14,6 +15,9 @@ import java.nio.charset.StandardCharsets;
  */
 public final class JsonValueSplitter {
     private static final int HEAD_BYTES = 64 << 10;
+
+    /** From this length on, a head without a line end may be cut off within a word. */
+    private static final int LONG_LINE_BYTES = 512;
 
     private boolean inArray;
     private boolean inValue;
@@ -43,11 +47,14 @@ public final class JsonValueSplitter {
             return parser.currentLocation().getLineNr() > 1
                     || (ofObjects && first == JsonToken.START_ARRAY);
         } catch (JsonProcessingException e) {
-            // The head ends anywhere, even within a word or a character.
+            // A first line that is a valid start of JSON belongs to a longer value, even if that
+            // has a flaw further on.
+            JsonLocation at = e.getLocation();
             boolean cut =
-                    e.getLocation() != null
-                            && e.getLocation().getCharOffset() >= text.length() - "false".length();
-            return cut && (text.indexOf('\n') >= 0 || (ofObjects && text.startsWith("[")));
+                    length >= LONG_LINE_BYTES
+                            && at != null
+                            && at.getCharOffset() >= text.length() - "false".length();
+            return (at != null && at.getLineNr() > 1) || (cut && ofObjects && text.startsWith("["));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,8 +4,10 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.KafkaGroupInfo;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Call;
+import io.hadron.operations.DocumentViews;
 import io.hadron.operations.work.WorkerFacts;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,7 @@ final class RedriveAudience {
         return null;
     }
 
-    /** Tells whether the caller sees further groups or pipelines of the owner's stream. */
+    /** Tells whether the caller sees further groups, pipelines or sinks of the owner's stream. */
     boolean hasOthers() {
         return !others().isEmpty();
     }
@@ -75,13 +77,17 @@ final class RedriveAudience {
             others =
                     call.admin().get("", owner.namespace(), "").stream()
                             .filter(object ->
-                                    List.of("Group", "Pipeline").contains(object.ref().kind()))
-                            .map(LetterOwner::of)
-                            .filter(other -> other.input().equals(owner.input()))
+                                    List.of("Group", "Pipeline", "Connector")
+                                            .contains(object.ref().kind()))
+                            .filter(object ->
+                                    DocumentViews.of(object).input().equals(owner.input()))
+                            .map(object ->
+                                    "the "
+                                            + object.ref().kind().toLowerCase(Locale.ROOT)
+                                            + " "
+                                            + object.ref().name())
                             .filter(other ->
-                                    other.pipeline() != owner.pipeline()
-                                            || !other.name().equals(owner.name()))
-                            .map(other -> "the " + other.kind() + " " + other.name())
+                                    !other.equals("the " + owner.kind() + " " + owner.name()))
                             .toList();
         }
         return others;

@@ -20,7 +20,7 @@ class LedgerSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(17, 35, 27, 2, 16, 59, 58);
+        return List.of(81, 16, 422, 8, 456);
     }
 
     @Test

@@ -47,8 +47,7 @@ final class ReceivedTask implements StageTask {
     private final StageSettings settings;
     private final TaskHead head;
     private final TaskShape shape;
-    private final List<String> outputs;
-    private final long timeoutMs;
+
     private final TaskContents contents;
     private long sinceNanos = System.nanoTime();
     private volatile boolean taken;
@@ -64,11 +63,9 @@ final class ReceivedTask implements StageTask {
         this.settings = session.worker.settings();
         this.head = head;
         this.shape = shape;
-        this.outputs = shape.getOutputsList();
-        this.timeoutMs = shape.getTimeoutMs();
         this.contents = contents;
         this.cancelling = head.getCancelling();
-        startTime(timeoutMs);
+        startTime(shape.getTimeoutMs());
     }
 
     @Override
@@ -93,6 +90,11 @@ final class ReceivedTask implements StageTask {
     @Override
     public long revision() {
         return shape.getRevision();
+    }
+
+    @Override
+    public boolean dropsNewerOutputs() {
+        return shape.getDropsOutputs();
     }
 
     boolean isSuspect() {
@@ -212,22 +214,22 @@ final class ReceivedTask implements StageTask {
 
     @Override
     public List<Output> declaredOutputs() {
-        List<Output> declared = new ArrayList<>(outputs.size());
-        for (int i = 0; i < outputs.size(); i++) {
+        List<Output> declared = new ArrayList<>(shape.getOutputsCount());
+        for (int i = 0; i < shape.getOutputsCount(); i++) {
             OutputTarget target = OutputRecords.target(shape, i);
-            declared.add(new Output(outputs.get(i), target.getOptional(), target.getMany()));
+            declared.add(new Output(shape.getOutputs(i), target.getOptional(), target.getMany()));
         }
         return Collections.unmodifiableList(declared);
     }
 
     @Override
     public List<String> outputs() {
-        return outputs;
+        return shape.getOutputsList();
     }
 
     @Override
     public Duration timeout() {
-        return Duration.ofMillis(timeoutMs);
+        return Duration.ofMillis(shape.getTimeoutMs());
     }
 
     @Override
@@ -304,7 +306,7 @@ final class ReceivedTask implements StageTask {
 
     /** From here on the leader may count the task as taken, so it must hear of its end. */
     private void begin() {
-        startTime(timeoutMs);
+        startTime(shape.getTimeoutMs());
         if (session.resumes() && !session.isEnded()) {
             TaskLink begun = new TaskLink(this, session, head.getToken());
             link = begun;

@@ -188,4 +188,9 @@ final class TimedTask implements StageTask {
     public long revision() {
         return task.revision();
     }
+
+    @Override
+    public boolean dropsNewerOutputs() {
+        return task.dropsNewerOutputs();
+    }
 }

@@ -53,7 +53,7 @@ public final class PullBuffer<T> implements Puller<T> {
     /** The paid bytes of pushes that are still arriving. */
     private final Map<PullChannel, Integer> arriving = new HashMap<>();
 
-    private volatile String worker;
+    private volatile String worker = SuspectTurns.PROCESS;
     private long bytes;
     private int paidChannels;
     private boolean lackedMemory;
@@ -68,7 +68,7 @@ public final class PullBuffer<T> implements Puller<T> {
     public PullBuffer(Lane lane, String name, ReadMemory memory, Duration keep) {
         this.lane = lane;
         this.name = name;
-        this.worker = name;
+
         this.memory = memory;
         this.keepNanos = keep.toNanos();
         this.demand = new Demand(lane);
@@ -224,9 +224,12 @@ public final class PullBuffer<T> implements Puller<T> {
         return lease.compareTo(LONGEST_TURN) < 0 ? lease : LONGEST_TURN;
     }
 
-    /** Names the process that pulls, so that its stages share one turn for suspects. */
+    /**
+     * Names the process that pulls, so that its stages share one turn for suspects. Pullers without
+     * a name share another.
+     */
     public void workerIs(String process) {
-        worker = process.isEmpty() ? name : process;
+        worker = process;
     }
 
     /** Notes that the worker of a suspect lives, and has asked for more time. */

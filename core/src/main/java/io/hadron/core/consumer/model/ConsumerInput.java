@@ -111,14 +111,16 @@ public sealed interface ConsumerInput {
      * items and {@link ConsumerLimits#MAX_SETTLE_RANGES} ranges in total. It becomes one log entry.
      *
      * @param laterWithinMs how long a message may be postponed without an attempt
+     * @param keptMs the age at which the stream deletes a record
      */
-    record Settle(ObjectId group, long member, List<SettleItem> items, long laterWithinMs)
+    record Settle(
+            ObjectId group, long member, List<SettleItem> items, long laterWithinMs, long keptMs)
             implements ConsumerInput {
         /** Stands for {@code laterWithinMs} while some replicas may not know postponements. */
         public static final long NO_LATER = 0;
 
         public Settle(ObjectId group, long member, List<SettleItem> items) {
-            this(group, member, items, NO_LATER);
+            this(group, member, items, NO_LATER, Long.MAX_VALUE);
         }
 
         public Settle {

@@ -61,13 +61,19 @@ record FailureDecider(OpenLogRecord record, MachineClock clock) {
         long now = clock.nowMs();
         long delayMs = Postponement.delayMs(askedMs, now + 31 * run.instance.offset + run.item());
         String reason = report.reason();
+        boolean sole =
+                !run.is(StageRunFlag.INTERRUPTED) && (offer.lent || !run.is(StageRunFlag.LENT));
+        boolean harmless = false;
         if (!run.instance.graph().rules().sparesHealthyWork()) {
             reason = Postponement.unsupported(reason);
         } else if (now - run.sinceMs() >= run.spec().within().toMillis()) {
             reason = Postponement.overdue("retry.within", reason);
+            harmless =
+                    sole
+                            && !run.is(StageRunFlag.TRIED)
+                            && !run.is(StageRunFlag.REOPENED)
+                            && (run.attempts() == 1 || run.is(StageRunFlag.HARMLESS));
         } else if (!run.is(StageRunFlag.REOPENED)) {
-            boolean sole =
-                    !run.is(StageRunFlag.INTERRUPTED) && (offer.lent || !run.is(StageRunFlag.LENT));
             record.decide(
                     new PipelineEntry.Postponed(
                             offer.ref(),
@@ -78,7 +84,17 @@ record FailureDecider(OpenLogRecord record, MachineClock clock) {
                             sole));
             return;
         }
-        fail(offer.ref(), run, report.tookMs(), reason, new RetryChoice.After(delayMs));
+        // A task that has only ever waited ends as definitely as a rejected one.
+        boolean last = !run.hasAttemptsLeft();
+        fail(
+                offer.ref(),
+                run,
+                report.tookMs(),
+                reason,
+                harmless && last ? NEVER : new RetryChoice.After(delayMs));
+        if (harmless && run.isCurrent() && run.state() == StageRun.State.READY) {
+            mark(offer.ref(), Fact.HARMLESS);
+        }
     }
 
     /**

@@ -31,7 +31,8 @@ public final class EntryEnums {
                     PipelineEntry.Fact.INTERRUPTED,
                     PipelineEntry.Fact.MAY_SLEEP,
                     PipelineEntry.Fact.UNUSABLE_RESULT,
-                    PipelineEntry.Fact.LATE_RESULT);
+                    PipelineEntry.Fact.LATE_RESULT,
+                    PipelineEntry.Fact.HARMLESS);
 
     private EntryEnums() {}
 

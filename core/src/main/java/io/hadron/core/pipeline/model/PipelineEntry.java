@@ -211,7 +211,9 @@ public sealed interface PipelineEntry {
         /** The handler of the running attempt has returned a result that cannot be stored. */
         UNUSABLE_RESULT,
         /** The handler of an attempt that is over has returned a result. */
-        LATE_RESULT
+        LATE_RESULT,
+        /** See {@link StageRunFlag#HARMLESS}. */
+        HARMLESS
     }
 
     /** The running attempt has this much time beyond the timeout of its stage. */

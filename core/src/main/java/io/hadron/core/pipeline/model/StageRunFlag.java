@@ -19,10 +19,12 @@ public enum StageRunFlag {
     WITHHELD(128),
     /** The result came while the run was parked. */
     REOPENED(256),
-    /** See {@link PipelineEntry.Fact#MAY_SLEEP}. From feature level 19 on, like the next one. */
+    /** See {@link PipelineEntry.Fact#MAY_SLEEP}. From feature level 19 on, like the next ones. */
     MAY_SLEEP(512),
     /** A handler has returned, but its result was unusable or came too late. */
-    HAD_EFFECT(1024);
+    HAD_EFFECT(1024),
+    /** All failed attempts were postponements beyond their bound. */
+    HARMLESS(2048);
 
     public final int bit;
 

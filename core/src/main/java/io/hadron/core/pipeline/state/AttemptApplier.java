@@ -145,6 +145,7 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
 
     void failed(PartitionPipeline pipeline, Failed entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        run.set(StageRunFlag.HARMLESS, false);
         Invariant.check(
                 run.hasAttemptsLeft(), "a retry after the last of %d attempts", run.attempts);
         pipeline.endAttempt(run, entry.atMs(), entry.tookMs(), entry.reason());
@@ -169,6 +170,8 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
             case PULLED -> run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.PULLED, true);
             case REJECTED ->
                     run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.REJECTED, true);
+            case HARMLESS ->
+                    run(pipeline, ref, StageRun.State.READY).set(StageRunFlag.HARMLESS, true);
             case MAY_SLEEP -> {
                 StageRun run = run(pipeline, ref, StageRun.State.READY);
                 run.set(StageRunFlag.MAY_SLEEP, true);

@@ -84,8 +84,11 @@ public sealed class StageRun permits FanOutStageRun {
 
     boolean offeredBefore;
 
-    /** The attempts in a row whose worker this leader has lost. Not stored either. */
-    private byte losses;
+    /**
+     * The attempts in a row whose worker this leader has lost; negative = it has seen none end. Not
+     * stored either.
+     */
+    private byte losses = -1;
 
     /** Stands for the offer of a run to a worker. Each entry about the run ends it. */
     public interface Lease {}
@@ -186,7 +189,7 @@ public sealed class StageRun permits FanOutStageRun {
 
     /** Notes whether an attempt has ended with the loss of its worker. */
     public void noteEnd(boolean lost) {
-        losses = (byte) (lost ? Math.min(losses + 1, 2) : 0);
+        losses = (byte) (lost ? Math.clamp(losses + 1, 1, 2) : 0);
     }
 
     /**
@@ -195,7 +198,8 @@ public sealed class StageRun permits FanOutStageRun {
      */
     public boolean isSuspect() {
         return losses > 1
-                || (losses > 0
+                || (losses != 0
+                        && attempts > 0
                         && attempts + (state == State.TAKEN ? 0 : 1) >= spec().maxAttempts());
     }
 

@@ -58,6 +58,14 @@ class OrdinaryFilesTest {
     }
 
     @Test
+    void aFlawInAnArrayIsNamed() {
+        CliRun run = pub("[\n {'id': 1},\n {'id': NaN}\n]\n", "--atomic");
+        assertThat(run.err()).contains("value 2, up to line 3: not JSON");
+        assertThat(pub("[ok]\n", "").code()).isZero();
+        assertThat(values()).containsExactly("[ok]");
+    }
+
+    @Test
     void anArrayThatIsCutOffFails() {
         CliRun run = pub("[\n" + ROWS[0] + ",\n{'id':", "--atomic");
         assertThat(run.code()).isEqualTo(ExitCode.FAILED);
