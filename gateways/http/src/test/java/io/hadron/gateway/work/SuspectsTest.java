@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,5 +51,31 @@ class SuspectsTest {
 
         assertThat(batchesWithPoison.getLast()).isEqualTo(1);
         assertThat(shop.firstOutput().valueText()).isEqualTo("poison");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewLeaderSuspectsWorkWithOneAttemptLeft(boolean tasks) {
+        try (TestNode node = new TestNode("security.mode=open")) {
+            Shop shop = Shop.on(node, "", "maxDeliveries: 2, deadLetter: out");
+            node.apply(
+                    shop.namespace(),
+                    """
+                    kind: Pipeline
+                    metadata: {name: fulfil}
+                    spec:
+                      input: orders
+                      stages: [{name: charge, retry: {maxAttempts: 2, backoff: {from: 1ms, to: 1ms}}}]
+                    """);
+            shop.publish("1", "2", "3");
+            String receive = tasks ? shop.stage() : shop.group() + "lease=1h&";
+            shop.settle(
+                    Stream.generate(() -> shop.one(receive)).limit(3).toList(), "'fail':'killed'");
+
+            node.restart();
+
+            assertThat(shop.http().post(receive + "max=10&wait=60s").ok()).hasSize(1);
+            shop.expectNothing(receive);
+        }
     }
 }
