@@ -7,4 +7,3 @@
 package io.hadron.objectstore;
 
 import org.jspecify.annotations.NullMarked;
-

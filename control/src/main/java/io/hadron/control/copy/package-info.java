@@ -3,4 +3,3 @@
 package io.hadron.control.copy;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -6,4 +6,3 @@
 package io.hadron.control.fetch;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package io.hadron.control.quota;
 
 import org.jspecify.annotations.NullMarked;
-

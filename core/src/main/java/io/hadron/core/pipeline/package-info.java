@@ -7,4 +7,3 @@
 package io.hadron.core.pipeline;
 
 import org.jspecify.annotations.NullMarked;
-

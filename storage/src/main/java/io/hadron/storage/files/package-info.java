@@ -6,4 +6,3 @@
 package io.hadron.storage.files;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -6,4 +6,3 @@
 package io.hadron.storage.journal;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -7,4 +7,3 @@
 package io.hadron.control.tier.replica;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package io.hadron.core.consumer.model;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package io.hadron.core.pipeline.copy;
 
 import org.jspecify.annotations.NullMarked;
-

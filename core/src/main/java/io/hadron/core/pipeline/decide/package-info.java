@@ -6,4 +6,3 @@
 package io.hadron.core.pipeline.decide;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -6,4 +6,3 @@
 package io.hadron.core.pipeline.model;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -8,4 +8,3 @@
 package io.hadron.core.pipeline.state;
 
 import org.jspecify.annotations.NullMarked;
-

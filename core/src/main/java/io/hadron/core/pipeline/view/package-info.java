@@ -3,4 +3,3 @@
 package io.hadron.core.pipeline.view;
 
 import org.jspecify.annotations.NullMarked;
-

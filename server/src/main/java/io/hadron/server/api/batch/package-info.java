@@ -3,4 +3,3 @@
 package io.hadron.server.api.batch;
 
 import org.jspecify.annotations.NullMarked;
-

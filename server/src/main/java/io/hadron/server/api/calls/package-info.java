@@ -6,4 +6,3 @@
 package io.hadron.server.api.calls;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package io.hadron.server.api.group;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package io.hadron.server.api.node;
 
 import org.jspecify.annotations.NullMarked;
-

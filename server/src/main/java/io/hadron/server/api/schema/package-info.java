@@ -3,4 +3,3 @@
 package io.hadron.server.api.schema;
 
 import org.jspecify.annotations.NullMarked;
-
