@@ -176,7 +176,7 @@ final class FakeGroup {
                 channel.held.remove(offset);
                 acked.add(offset);
             }
-            case NACK, SPARE, RETURN -> {
+            case NACK, SPARE, RETURN, LATER, LOST -> {
                 channel.held.remove(offset);
                 returned.add(offset);
             }

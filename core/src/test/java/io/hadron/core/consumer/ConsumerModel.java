@@ -242,6 +242,8 @@ final class ConsumerModel {
             group.unfinished.put(o, flying);
         }
         switch (item.kind()) {
+            case LATER, LOST ->
+                    throw new IllegalArgumentException("the model does not draw this verdict");
             case ACK -> {
                 group.unfinished.remove(o);
                 group.acked.get(flying.number()).add(o);
