@@ -119,7 +119,7 @@ final class HistoryChecker {
                 acked.add(o);
                 holds.remove(o);
             }
-            case NACK, SPARE, RETURN -> {
+            case NACK, SPARE, RETURN, LATER, LOST -> {
                 holds.remove(o);
                 if (item.delayMs() > 0) {
                     notBefore.put(o, decidedMs + item.delayMs());

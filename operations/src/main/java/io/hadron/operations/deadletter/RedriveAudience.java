@@ -100,7 +100,10 @@ final class RedriveAudience {
                     call
                             .admin()
                             .kafkaGroups()
-                            .list(stream.substring(0, stream.indexOf('/')))
+                            .list(
+                                    stream.contains("/")
+                                            ? stream.substring(0, stream.indexOf('/'))
+                                            : "default")
                             .groups()
                             .stream()
                             .filter(group ->

@@ -88,6 +88,8 @@ class GroupTest {
                         "deadLettered",
                         "rejected",
                         "skipped",
+                        "unmatched",
+                        "postponed",
                         "epoch",
                         "term",
                         "transactions",
@@ -206,7 +208,12 @@ class GroupTest {
                 .extracting(node -> node.path("value").asText())
                 .containsExactly("good", "bad", "bad");
         assertThat(CliRun.fields(records.getLast().path("headers")))
-                .containsExactly("h", "hadron-redriven-from");
+                .containsExactly(
+                        "h",
+                        "hadron-original-id",
+                        "hadron-redrives",
+                        "hadron-redriven-for",
+                        "hadron-redriven-from");
 
         assertThat(NODE.run("dlq", "purge", name).code()).isEqualTo(2);
         assertThat(NODE.run("dlq", "purge", name, "--yes").json().path("purged").asInt())
