@@ -8,7 +8,7 @@ import io.hadron.core.model.ObjectId;
 import java.util.Objects;
 
 /**
- * What virtual time waits for before it goes on.
+ * The work that virtual time waits for before it goes on.
  *
  * @param logEnds a sum that changes with every write
  * @param held the tasks and messages that clients hold
