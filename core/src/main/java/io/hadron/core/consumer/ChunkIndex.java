@@ -12,19 +12,23 @@ import org.jspecify.annotations.Nullable;
 final class ChunkIndex {
     private static final long UNKNOWN = -1;
 
-    private @Nullable RunChunk[] chunks = new @Nullable RunChunk[2];
+    // Each group has several indexes on each partition, and most stay empty.
+    private static final @Nullable RunChunk[] NO_CHUNKS = {};
+    private static final long[] NONE = {};
+
+    private @Nullable RunChunk[] chunks = NO_CHUNKS;
 
     /** The first offset of each chunk. */
-    private long[] lows = new long[2];
+    private long[] lows = NONE;
 
     /** The earliest redelivery time in each chunk, or {@link #UNKNOWN}. */
-    private long[] earliest = new long[2];
+    private long[] earliest = NONE;
 
     /**
      * The earliest redelivery time in each chunk that was in the future at the last query, or
      * {@link #UNKNOWN}.
      */
-    private long[] upcoming = new long[2];
+    private long[] upcoming = NONE;
 
     private int used;
 
@@ -61,10 +65,11 @@ final class ChunkIndex {
 
     void add(int c, RunChunk chunk) {
         if (used == lows.length) {
-            chunks = Arrays.copyOf(chunks, used * 2);
-            lows = Arrays.copyOf(lows, used * 2);
-            earliest = Arrays.copyOf(earliest, used * 2);
-            upcoming = Arrays.copyOf(upcoming, used * 2);
+            int room = Math.max(2, used * 2);
+            chunks = Arrays.copyOf(chunks, room);
+            lows = Arrays.copyOf(lows, room);
+            earliest = Arrays.copyOf(earliest, room);
+            upcoming = Arrays.copyOf(upcoming, room);
         }
         move(c, c + 1, used - c);
         used++;
