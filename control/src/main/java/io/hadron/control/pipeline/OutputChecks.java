@@ -164,7 +164,10 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
                         + ", but got "
                         + Stream.concat(singles, lists.stream())
                                 .limit(StageSpec.MAX_OUTPUTS + 1L)
-                                .map(Names::quoted)
+                                .map(name ->
+                                        Names.objectProblem(name) == null
+                                                ? name
+                                                : Names.quoted(name))
                                 .toList());
     }
 
