@@ -152,11 +152,9 @@ function explain(instance, state, revision) {
         action: behind && html`<${Button} href=${instanceHref(pipeline, behind)}>Open ${behind}<//>`,
       };
     case 'DELAYED':
-      return {
-        title: html`
-          ${instance.stages.some((stage) => stage.at) ? `Postponed at ${at}: it goes on` : 'Its event is due'}
-          ${' '}<${Countdown} instance=${instance} until=${instance.delayedUntil} />`,
-      };
+      // A stage that waits shows its own countdown.
+      if (instance.stages.some((stage) => stage.at)) return { title: `Postponed at ${at}` };
+      return { title: html`Its event is due <${Countdown} instance=${instance} until=${instance.delayedUntil} />` };
     case 'QUEUED':
       return { title: 'Waits until fewer than maxParallel instances run' };
     case 'RUNNING':
