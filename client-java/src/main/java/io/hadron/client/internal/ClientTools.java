@@ -86,6 +86,11 @@ public final class ClientTools {
         return admin.histories(stream, start);
     }
 
+    /** As {@link #histories}, for one partition. */
+    public PartitionHistory history(String stream, int partition, StartAt start) {
+        return admin.history(stream, partition, start);
+    }
+
     /** Returns the bytes that each node can still store, without the silent nodes. Blocks. */
     public Map<String, Long> diskRoom(List<String> nodes) {
         return DiskCalls.room(admin.lane(), nodes);

@@ -30,7 +30,7 @@ record Extent(
         Cursor cursor = selection.cursor();
         StreamHistory history =
                 StreamHistory.of(
-                        call, stream, cursor == null ? selection.from() : StartAt.latest());
+                        call, selection, cursor == null ? selection.from() : StartAt.latest());
         if (cursor != null) {
             history.requireRelated(cursor);
         }

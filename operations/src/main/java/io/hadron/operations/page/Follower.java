@@ -212,7 +212,7 @@ public final class Follower implements AutoCloseable {
      */
     private void noteStandIn(Deque<Range> ranges, Message standIn) {
         int partition = standIn.partition();
-        StreamHistory now = StreamHistory.of(call, selection.stream(), StartAt.first());
+        StreamHistory now = StreamHistory.of(call, selection, StartAt.first());
         long before = now.originAt(partition, standIn.offset() - 1);
         if (origins.getOrDefault(partition, before) == before) {
             note(ranges, standIn.offset() + 1, now.originAt(partition, standIn.offset()));

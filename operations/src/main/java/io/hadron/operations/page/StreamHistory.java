@@ -2,6 +2,7 @@ package io.hadron.operations.page;
 
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.PartitionHistory;
 import io.hadron.operations.Call;
@@ -17,12 +18,27 @@ import java.util.TreeMap;
  * The offsets and origins of a stream at one moment. Makes cursors, and judges those that may come
  * from before a restore, a promotion or a forced recovery.
  *
- * @param partitions all of them, by their number
+ * @param partitions all of them, by their number; or the only one that is read
  */
 record StreamHistory(String name, long id, List<PartitionHistory> partitions) {
-    static StreamHistory of(Call call, String stream, StartAt start) {
-        long id = call.admin().metadata(List.of(stream)).getFirst().id();
-        return new StreamHistory(stream, id, ClientTools.of(call.admin()).histories(stream, start));
+    /** Asks only the selected partition, unless another one may have to vouch for the cursor. */
+    static StreamHistory of(Call call, Selection selection, StartAt start) {
+        String name = selection.stream();
+        StreamMetadata stream = call.admin().metadata(List.of(name)).getFirst();
+        ClientTools tools = ClientTools.of(call.admin());
+        Integer only = selection.partition();
+        Cursor cursor = selection.cursor();
+        if (only != null
+                && only >= 0
+                && only < stream.partitions().size()
+                && (cursor == null || cursor.streamId == stream.id())) {
+            return new StreamHistory(name, stream.id(), List.of(tools.history(name, only, start)));
+        }
+        return new StreamHistory(name, stream.id(), tools.histories(name, start));
+    }
+
+    private PartitionHistory partition(int number) {
+        return partitions.get(number - partitions.getFirst().offsets().partition());
     }
 
     List<PartitionOffsets> offsets() {
@@ -30,7 +46,7 @@ record StreamHistory(String name, long id, List<PartitionHistory> partitions) {
     }
 
     long originAt(int partition, long offset) {
-        return partitions.get(partition).origins().at(offset);
+        return partition(partition).origins().at(offset);
     }
 
     Cursor cursor(boolean backwards, int knownPartitions, List<Range> ranges) {
@@ -38,7 +54,7 @@ record StreamHistory(String name, long id, List<PartitionHistory> partitions) {
         Cursor.positions(ranges)
                 .forEach((partition, position) -> {
                     long origin = originAt(partition, position - 1);
-                    boolean ahead = position > partitions.get(partition).offsets().committedEnd();
+                    boolean ahead = position > partition(partition).offsets().committedEnd();
                     origins.put(partition, ahead && origin != 0 ? Cursor.UNWRITTEN : origin);
                 });
         return new Cursor(id, backwards, knownPartitions, ranges, origins);
@@ -105,7 +121,7 @@ record StreamHistory(String name, long id, List<PartitionHistory> partitions) {
     }
 
     private long resumeAt(int partition, long position, long origin) {
-        PartitionHistory history = partitions.get(partition);
+        PartitionHistory history = partition(partition);
         Origins origins = history.origins();
         long end = history.offsets().committedEnd();
         if (origin == Cursor.UNWRITTEN || (origin == 0 && origins.runs().isEmpty())) {

@@ -278,4 +278,8 @@ public final class AdminCalls implements Admin {
     public List<PartitionHistory> histories(String stream, StartAt start) {
         return streams.histories(stream, start, true);
     }
+
+    public PartitionHistory history(String stream, int partition, StartAt start) {
+        return streams.history(stream, partition, start, true);
+    }
 }

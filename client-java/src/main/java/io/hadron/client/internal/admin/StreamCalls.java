@@ -18,8 +18,8 @@ import io.hadron.proto.wire.RecoverRequest;
 import io.hadron.proto.wire.RecoverResponse;
 import io.hadron.proto.wire.TrimRequest;
 import io.hadron.proto.wire.TrimResponse;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Asks about the partitions of streams, trims them, and recovers them by force. */
 final class StreamCalls {
@@ -73,33 +73,33 @@ final class StreamCalls {
     }
 
     List<PartitionHistory> histories(String stream, StartAt start, boolean withOrigins) {
-        StreamName name = StreamName.parse(stream);
-        int partitions = calls.partitionsOf(name);
-        List<PartitionHistory> all = new ArrayList<>(partitions);
-        for (int i = 0; i < partitions; i++) {
-            OffsetResponse response =
-                    calls.atLeader(
-                            Method.OFFSET,
-                            name,
-                            i,
-                            controlGroup ->
-                                    OffsetRequest.newBuilder()
-                                            .setGroup(controlGroup)
-                                            .setStart(Starts.wire(start))
-                                            .setWithOrigins(withOrigins)
-                                            .build(),
-                            OffsetResponse.parser());
-            var offsets =
-                    new PartitionOffsets(
-                            i,
-                            response.getOffset(),
-                            response.getLowMark(),
-                            response.getCommittedEnd(),
-                            response.hasHidden() ? response.getHidden() : -1);
-            Origins origins = Origins.decode(response.getOrigins().asReadOnlyByteBuffer());
-            all.add(new PartitionHistory(offsets, origins, response.getMirror()));
-        }
-        return all;
+        return IntStream.range(0, calls.partitionsOf(StreamName.parse(stream)))
+                .mapToObj(partition -> history(stream, partition, start, withOrigins))
+                .toList();
+    }
+
+    PartitionHistory history(String stream, int partition, StartAt start, boolean withOrigins) {
+        OffsetResponse response =
+                calls.atLeader(
+                        Method.OFFSET,
+                        StreamName.parse(stream),
+                        partition,
+                        controlGroup ->
+                                OffsetRequest.newBuilder()
+                                        .setGroup(controlGroup)
+                                        .setStart(Starts.wire(start))
+                                        .setWithOrigins(withOrigins)
+                                        .build(),
+                        OffsetResponse.parser());
+        var offsets =
+                new PartitionOffsets(
+                        partition,
+                        response.getOffset(),
+                        response.getLowMark(),
+                        response.getCommittedEnd(),
+                        response.hasHidden() ? response.getHidden() : -1);
+        Origins origins = Origins.decode(response.getOrigins().asReadOnlyByteBuffer());
+        return new PartitionHistory(offsets, origins, response.getMirror());
     }
 
     List<StreamMetadata> metadata(List<String> streams) {
