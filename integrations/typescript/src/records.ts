@@ -39,6 +39,10 @@ export class StoredRecord {
   readonly offset: number;
   /** Names the record, also after a restore. Use it to recognise a repeated delivery. */
   readonly recordId?: string;
+  /** How often the record was sent back from a dead-letter stream. */
+  readonly redrives: number;
+  /** The `recordId` that the record had before its first redrive. */
+  readonly originalId?: string;
   readonly timestamp: Date;
   /** Text if it is UTF-8. */
   readonly key: Content;
@@ -51,6 +55,8 @@ export class StoredRecord {
     this.partition = data.partition;
     this.offset = data.offset;
     this.recordId = data.recordId;
+    this.redrives = data.redrives ?? 0;
+    this.originalId = data.originalId ?? data.recordId;
     this.timestamp = new Date(data.timestamp);
     this.key = data.key && data.keyEncoding ? Buffer.from(data.key, 'base64') : data.key;
     this.value = typeof data.value === 'string' ? Buffer.from(data.value, data.valueEncoding ? 'base64' : 'utf8') : null;
@@ -60,18 +66,6 @@ export class StoredRecord {
   /** The type of a CloudEvent. */
   get type(): string | undefined {
     return typeof this.headers.ce_type === 'string' ? this.headers.ce_type : undefined;
-  }
-
-/** How often the record was sent back from a dead-letter stream. */
-  get redrives(): number {
-    const count = this.headers['hadron-redrives'];
-    return typeof count === 'string' && /^\d{1,9}$/.test(count) ? Number(count) : 0;
-  }
-
-  /** The `recordId` that the record had before its first redrive. */
-  get originalId(): string | undefined {
-    const first = this.headers['hadron-original-id'];
-    return this.redrives > 0 && typeof first === 'string' ? first : this.recordId;
   }
 
   /** Returns the value. Throws if there is none, or if it is not UTF-8. */

@@ -307,6 +307,10 @@ export interface ReceivedMessage {
   attempt: number;
   /** names the record among all others, for deduplication */
   recordId?: string;
+  /** how often the record was sent back from a dead-letter stream, if ever */
+  redrives?: number;
+  /** the id that a redriven record had at first */
+  originalId?: string;
   /** settles the message, on any node */
   ticket: string;
 }
@@ -378,6 +382,10 @@ export interface RecordPreview {
   attempt: number;
   /** names the record among all others, for deduplication */
   recordId?: string;
+  /** how often the record was sent back from a dead-letter stream, if ever */
+  redrives?: number;
+  /** the id that a redriven record had at first */
+  originalId?: string;
   /** true if a part of key, value or headers is left out */
   cut?: boolean;
   /** the size of the whole value, if the record is cut; -1 = unknown */
@@ -418,6 +426,10 @@ export interface RecordRow {
   attempt: number;
   /** names the record among all others, for deduplication */
   recordId?: string;
+  /** how often the record was sent back from a dead-letter stream, if ever */
+  redrives?: number;
+  /** the id that a redriven record had at first */
+  originalId?: string;
 }
 
 /** A text, or Base64 if valueEncoding says so; null = none. Only jsonValues=true brings other JSON. */

@@ -50,6 +50,10 @@ class Record:
         self.offset = data["offset"]
         self.record_id = data.get("recordId")
         """Names the record, also after a restore. Use it to recognise a repeated delivery."""
+        self.redrives = data.get("redrives", 0)
+        """How often the record was sent back from a dead-letter stream."""
+        self.original_id = data.get("originalId", self.record_id)
+        """The `record_id` that the record had before its first redrive."""
         self.key = _decode(data["key"], data.get("keyEncoding"))
         value = _decode(cast("str | None", data["value"]), data.get("valueEncoding"))
         self.value = value.encode() if isinstance(value, str) else value
@@ -65,18 +69,6 @@ class Record:
         """The type of a CloudEvent."""
         header = self.headers.get("ce_type")
         return header if isinstance(header, str) else None
-
-    @property
-    def redrives(self) -> int:
-        """How often the record was sent back from a dead-letter stream."""
-        count = self.headers.get("hadron-redrives")
-        return int(count) if isinstance(count, str) and count.isascii() and count.isdecimal() else 0
-
-    @property
-    def original_id(self) -> str | None:
-        """The `record_id` that the record had before its first redrive."""
-        first = self.headers.get("hadron-original-id")
-        return first if self.redrives and isinstance(first, str) else self.record_id
 
     def text(self) -> str:
         """Returns the value. Raises ValueError if there is none, or if it is not UTF-8."""

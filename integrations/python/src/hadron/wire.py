@@ -244,6 +244,10 @@ class RecordRow(TypedDict):
     """counts the deliveries to a group from 1; 0 = not delivered by a group"""
     recordId: NotRequired[str]
     """names the record among all others, for deduplication"""
+    redrives: NotRequired[int]
+    """how often the record was sent back from a dead-letter stream, if ever"""
+    originalId: NotRequired[str]
+    """the id that a redriven record had at first"""
 
 
 class InstanceValue(TypedDict):
@@ -370,6 +374,10 @@ class RecordPreview(TypedDict):
     """counts the deliveries to a group from 1; 0 = not delivered by a group"""
     recordId: NotRequired[str]
     """names the record among all others, for deduplication"""
+    redrives: NotRequired[int]
+    """how often the record was sent back from a dead-letter stream, if ever"""
+    originalId: NotRequired[str]
+    """the id that a redriven record had at first"""
     cut: NotRequired[bool]
     """true if a part of key, value or headers is left out"""
     valueBytes: NotRequired[int]
@@ -454,6 +462,10 @@ class ReceivedMessage(TypedDict):
     """counts the deliveries to a group from 1; 0 = not delivered by a group"""
     recordId: NotRequired[str]
     """names the record among all others, for deduplication"""
+    redrives: NotRequired[int]
+    """how often the record was sent back from a dead-letter stream, if ever"""
+    originalId: NotRequired[str]
+    """the id that a redriven record had at first"""
     ticket: str
     """settles the message, on any node"""
 

@@ -2,6 +2,8 @@ package io.hadron.client;
 
 import io.hadron.proto.batch.Origins;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.RedriveAddress;
+import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.WorkIds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -64,13 +66,18 @@ public interface Message {
 
     /** Returns how often the record was sent back from a dead-letter stream; 0 = never. */
     default int redrives() {
-        String count = header("hadron-redrives");
-        return count != null && count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+        String count = header(ReservedHeaders.REDRIVES);
+        return count != null
+                        && count.matches("[0-9]{1,9}")
+                        && RedriveAddress.checksum(keyBuffer(), valueBuffer())
+                                .equals(header(ReservedHeaders.REDRIVEN_SUM))
+                ? Integer.parseInt(count)
+                : 0;
     }
 
     /** Returns the {@link #recordId} that the record had before its first redrive. */
     default String originalId() {
-        String first = redrives() > 0 ? header("hadron-original-id") : null;
+        String first = redrives() > 0 ? header(ReservedHeaders.ORIGINAL_ID) : null;
         return first == null ? recordId() : first;
     }
 

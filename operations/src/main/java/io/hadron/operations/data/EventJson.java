@@ -54,6 +54,8 @@ public final class EventJson {
                     "term",
                     "attempt",
                     "recordId",
+                    "redrives",
+                    "originalId",
                     "idempotencyKey");
 
     /**

@@ -19,6 +19,8 @@ public final class RecordCopy implements Message, SchemaNotes {
     private final long offset;
     private long term;
     private long originId;
+    private int redrives;
+    private @Nullable String originalId;
     private long timestamp;
     private byte @Nullable [] key;
     private byte @Nullable [] value;
@@ -40,6 +42,8 @@ public final class RecordCopy implements Message, SchemaNotes {
         RecordCopy copy = new RecordCopy(message.stream(), message.partition(), message.offset());
         copy.term = message.term();
         copy.originId = message.originId();
+        copy.redrives = message.redrives();
+        copy.originalId = copy.redrives > 0 ? message.originalId() : null;
         copy.timestamp = message.timestamp();
         copy.key = Utf8.head(message.keyBuffer(), previewBytes);
         copy.value = Utf8.head(message.valueBuffer(), previewBytes);
@@ -137,6 +141,16 @@ public final class RecordCopy implements Message, SchemaNotes {
     @Override
     public long originId() {
         return originId;
+    }
+
+    @Override
+    public int redrives() {
+        return redrives;
+    }
+
+    @Override
+    public String originalId() {
+        return originalId == null ? recordId() : originalId;
     }
 
     @Override

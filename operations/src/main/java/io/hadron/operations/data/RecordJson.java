@@ -72,6 +72,7 @@ public final class RecordJson {
     }
 
     public RecordRow row(Message message) {
+        int redrives = message.redrives();
         return new RecordRow(
                 message.stream(),
                 message.partition(),
@@ -81,7 +82,9 @@ public final class RecordJson {
                 DecodedMessage.stored(message) instanceof Delivery delivery
                         ? delivery.attempt()
                         : 0,
-                message.offset() >= 0 ? message.recordId() : null);
+                message.offset() >= 0 ? message.recordId() : null,
+                redrives > 0 ? redrives : null,
+                redrives > 0 ? message.originalId() : null);
     }
 
     /**

@@ -83,7 +83,7 @@ final class DeadLetters {
 
     /** Returns the record id that the letter's record had before its first redrive. */
     static String originalId(Message letter, Message whole) {
-        String known = redrives(whole) > 0 ? whole.header(ReservedHeaders.ORIGINAL_ID) : null;
+        String known = whole.redrives() > 0 ? whole.header(ReservedHeaders.ORIGINAL_ID) : null;
         if (known != null) {
             return known;
         }
@@ -91,10 +91,6 @@ final class DeadLetters {
         return origin.isEmpty()
                 ? text(letter, STREAM) + "/" + text(letter, PARTITION) + "/" + text(letter, OFFSET)
                 : origin + "-" + text(letter, OFFSET);
-    }
-
-    static long redrives(Message record) {
-        return Math.max(0, number(record, ReservedHeaders.REDRIVES));
     }
 
     static String reason(Message letter) {

@@ -32,6 +32,7 @@ final class LetterSender implements AutoCloseable {
                     DeadLetters.REDRIVEN_FROM,
                     ReservedHeaders.REDRIVES,
                     ReservedHeaders.ORIGINAL_ID,
+                    ReservedHeaders.REDRIVEN_SUM,
                     RedriveAddress.HEADER);
 
     private final Call call;
@@ -196,6 +197,7 @@ final class LetterSender implements AutoCloseable {
                                 .withoutHeader(DeadLetters.REDRIVEN_FROM)
                                 .withoutHeader(ReservedHeaders.REDRIVES)
                                 .withoutHeader(ReservedHeaders.ORIGINAL_ID)
+                                .withoutHeader(ReservedHeaders.REDRIVEN_SUM)
                                 .withoutHeader(ReservedHeaders.INSTANCE)
                                 .withoutHeader(ReservedHeaders.HOPS));
         if (!isTooLarge(bare)) {
@@ -203,7 +205,10 @@ final class LetterSender implements AutoCloseable {
                     nameOf(letter)
                             + " has no room for the header "
                             + DeadLetters.REDRIVEN_FROM
-                            + ", and is sent without it");
+                            + ", and is sent without it"
+                            + (addressed == marked
+                                    ? ""
+                                    : ", to all groups of " + publisher.stream()));
         }
         return bare;
     }
@@ -252,7 +257,10 @@ final class LetterSender implements AutoCloseable {
             }
         }
         return event.header(ReservedHeaders.ORIGINAL_ID, DeadLetters.originalId(letter, whole))
-                .header(ReservedHeaders.REDRIVES, Long.toString(DeadLetters.redrives(whole) + 1))
+                .header(ReservedHeaders.REDRIVES, Long.toString(whole.redrives() + 1L))
+                .header(
+                        ReservedHeaders.REDRIVEN_SUM,
+                        RedriveAddress.checksum(whole.keyBuffer(), whole.valueBuffer()))
                 .header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
     }
 

@@ -72,6 +72,11 @@ public final class DecodedMessage implements Message, SchemaNotes {
     }
 
     @Override
+    public int redrives() {
+        return stored.redrives();
+    }
+
+    @Override
     public long timestamp() {
         return stored.timestamp();
     }

@@ -85,7 +85,7 @@ class RedriveAudienceTest {
     }
 
     @Test
-    void copiedHeadersHideNoOtherRecord() {
+    void copiedHeadersNeitherHideNorRenameAnotherRecord() {
         redrive(false);
         Event answer = Event.record(null, "another value");
         for (RecordHeader header : billed.getLast().headers()) {
@@ -93,5 +93,7 @@ class RedriveAudienceTest {
         }
         call.client().publish("orders", answer);
         assertThat(others).containsExactlyInAnyOrder("mailing", "flow");
+        assertThat(billed.getLast().redrives()).isZero();
+        assertThat(billed.getLast().originalId()).isEqualTo(billed.getLast().recordId());
     }
 }

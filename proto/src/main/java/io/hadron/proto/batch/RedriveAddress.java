@@ -27,6 +27,11 @@ public final class RedriveAddress {
      */
     public static String of(
             String stream, String reader, @Nullable ByteBuffer key, @Nullable ByteBuffer value) {
+        return stream + "/" + reader + "/" + checksum(key, value);
+    }
+
+    /** Returns the checksum that binds the headers of a redrive to their record. */
+    public static String checksum(@Nullable ByteBuffer key, @Nullable ByteBuffer value) {
         CRC32C sum = new CRC32C();
         for (ByteBuffer field : Arrays.asList(key, value)) {
             sum.update(field == null ? 0 : 1);
@@ -34,7 +39,7 @@ public final class RedriveAddress {
                 sum.update(field.duplicate());
             }
         }
-        return stream + "/" + reader + "/" + HexFormat.of().toHexDigits((int) sum.getValue());
+        return HexFormat.of().toHexDigits((int) sum.getValue());
     }
 
     /** Returns the only reader of a record of this stream, or null if it is for all. */

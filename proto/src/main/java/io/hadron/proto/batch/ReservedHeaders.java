@@ -36,6 +36,11 @@ public final class ReservedHeaders {
     /** On a record that was sent back: the record id of its first original. */
     public static final String ORIGINAL_ID = "hadron-original-id";
 
+    /**
+     * The checksum that voids the two headers above in any other record that they are copied to.
+     */
+    public static final String REDRIVEN_SUM = "hadron-redriven-sum";
+
     /** On a dead letter whose original fits its stream only when it is compressed. */
     public static final String LETTER_COMPRESSED = "hadron-dl-compressed";
 

@@ -212,8 +212,12 @@ class GroupTest {
                         "h",
                         "hadron-original-id",
                         "hadron-redrives",
+                        "hadron-redriven-sum",
                         "hadron-redriven-for",
                         "hadron-redriven-from");
+
+        assertThat(records.getLast().path("redrives").asInt()).isEqualTo(1);
+        assertThat(records.getLast().path("originalId")).isEqualTo(records.get(1).path("recordId"));
 
         assertThat(NODE.run("dlq", "purge", name).code()).isEqualTo(2);
         assertThat(NODE.run("dlq", "purge", name, "--yes").json().path("purged").asInt())
