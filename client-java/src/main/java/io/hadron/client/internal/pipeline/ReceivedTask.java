@@ -1,15 +1,12 @@
 package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.HadronException;
-import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.topic.TopicRules;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.wire.OutputTarget;
-import io.hadron.proto.wire.TaskCause;
 import io.hadron.proto.wire.TaskHead;
 import io.hadron.proto.wire.TaskName;
 import io.hadron.proto.wire.TaskReport;
@@ -17,10 +14,7 @@ import io.hadron.proto.wire.TaskReportKind;
 import io.hadron.proto.wire.TaskShape;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,7 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A task from its arrival to its last report. Used on a handler's thread. */
-final class ReceivedTask implements StageTask {
+final class ReceivedTask extends DescribedTask {
     /** After this time in the buffer, the task may have moved, or its pipeline may be paused. */
     static final long SURE_MS = 500;
 
@@ -43,12 +37,6 @@ final class ReceivedTask implements StageTask {
 
     private static final int REASON_LENGTH = 200;
 
-    private final StageSession session;
-    private final StageSettings settings;
-    private final TaskHead head;
-    private final TaskShape shape;
-
-    private final TaskContents contents;
     private long sinceNanos = System.nanoTime();
     private volatile boolean taken;
     private volatile boolean ended;
@@ -59,128 +47,9 @@ final class ReceivedTask implements StageTask {
     private volatile @Nullable TaskLink link;
 
     ReceivedTask(StageSession session, TaskHead head, TaskShape shape, TaskContents contents) {
-        this.session = session;
-        this.settings = session.worker.settings();
-        this.head = head;
-        this.shape = shape;
-        this.contents = contents;
+        super(session, head, shape, contents);
         this.cancelling = head.getCancelling();
         startTime(shape.getTimeoutMs());
-    }
-
-    @Override
-    public String pipeline() {
-        return session.pipeline.getName();
-    }
-
-    @Override
-    public String stage() {
-        return settings.stage();
-    }
-
-    @Override
-    public String instance() {
-        return instance(head.getRun());
-    }
-
-    private String instance(int run) {
-        return session.partition + "/" + head.getOffset() + (run > 1 ? "#" + run : "");
-    }
-
-    @Override
-    public long revision() {
-        return shape.getRevision();
-    }
-
-    @Override
-    public boolean dropsNewerOutputs() {
-        return shape.getDropsOutputs();
-    }
-
-    boolean isSuspect() {
-        return head.getSuspect();
-    }
-
-    @Override
-    public int attempt() {
-        return head.getAttempt();
-    }
-
-    @Override
-    public String idempotencyKey() {
-        return keyOf(head.getKey(), head.getRun(), stage(), index());
-    }
-
-    /** A leader sends no key for an event without an origin, and older leaders send none at all. */
-    private String keyOf(String sent, int run, String stage, int item) {
-        if (!sent.isEmpty()) {
-            return sent;
-        }
-        long id = head.getKeyId() != 0 ? head.getKeyId() : session.pipeline.getId();
-        return pipeline()
-                + "@"
-                + id
-                + "/"
-                + instance(run)
-                + "/"
-                + stage
-                + (item >= 0 ? "/" + item : "");
-    }
-
-    @Override
-    public Message root() {
-        return contents.root();
-    }
-
-    @Override
-    public Map<String, Message> inputs() {
-        return contents.inputs();
-    }
-
-    @Override
-    public Map<String, List<Message>> inputLists() {
-        return contents.lists();
-    }
-
-    @Override
-    public List<String> dependencies() {
-        return shape.getInputsList();
-    }
-
-    @Override
-    public Message item() {
-        Message item = contents.item();
-        return item == null ? StageTask.super.item() : item;
-    }
-
-    @Override
-    public int index() {
-        return shape.getEach().isEmpty() ? -1 : head.getIndex();
-    }
-
-    @Override
-    public Optional<Cause> cause() {
-        return head.hasCause()
-                ? Optional.of(new Cause(head.getCause().getStage(), head.getCause().getReason()))
-                : Optional.empty();
-    }
-
-    @Override
-    public boolean causeUncertain() {
-        return !head.getCause().getUncertainStage().isEmpty();
-    }
-
-    @Override
-    public Optional<String> causeIdempotencyKey() {
-        TaskCause cause = head.getCause();
-        return causeUncertain()
-                ? Optional.of(
-                        keyOf(
-                                cause.getUncertainKey(),
-                                cause.getUncertainRun(),
-                                cause.getUncertainStage(),
-                                cause.hasUncertainItem() ? cause.getUncertainItem() : -1))
-                : Optional.empty();
     }
 
     @Override
@@ -210,26 +79,6 @@ final class ReceivedTask implements StageTask {
 
     Duration timeLeft() {
         return Duration.ofMillis(Math.max(0, deadlineMs.get() - settings.lane().clock().millis()));
-    }
-
-    @Override
-    public List<Output> declaredOutputs() {
-        List<Output> declared = new ArrayList<>(shape.getOutputsCount());
-        for (int i = 0; i < shape.getOutputsCount(); i++) {
-            OutputTarget target = OutputRecords.target(shape, i);
-            declared.add(new Output(shape.getOutputs(i), target.getOptional(), target.getMany()));
-        }
-        return Collections.unmodifiableList(declared);
-    }
-
-    @Override
-    public List<String> outputs() {
-        return shape.getOutputsList();
-    }
-
-    @Override
-    public Duration timeout() {
-        return Duration.ofMillis(shape.getTimeoutMs());
     }
 
     @Override
