@@ -35,7 +35,7 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     private static final long CLOSE_SECONDS = 10;
     private static final long WATCH_MS = 250;
     private static final long QUIET_SECONDS = 2;
-    private static final Duration LONGEST_TURN = Duration.ofDays(7);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
     private static final String NO_OUTCOME = "the handler returned null";
 
     private final StageSettings settings;

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A client that handles one stage of a pipeline on this partition, during one term. */
 public final class ConnectedWorker {
+    /** A suspect that hangs its handler keeps the others waiting no longer than this. */
+    private static final long LONGEST_TURN_MS = 5 * 60_000;
+
     final StageWorkers pool;
     final String name;
 
@@ -93,8 +96,11 @@ public final class ConnectedWorker {
         }
     }
 
-    boolean holdsSuspect() {
-        return suspect != null && held.containsKey(suspect.token) && suspect.isLive();
+    /** Returns the time until which the worker gets no further suspect; 0 = it holds none. */
+    long suspectTurnEndMs() {
+        return suspect != null && held.containsKey(suspect.token) && suspect.isLive()
+                ? suspect.offeredMs + LONGEST_TURN_MS
+                : 0;
     }
 
     /** Keeps an offer, new or resumed. */

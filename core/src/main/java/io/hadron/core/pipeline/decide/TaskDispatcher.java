@@ -111,7 +111,8 @@ final class TaskDispatcher {
 
     /** A worker gets one suspect at a time, so that only the guilty one uses up its attempts. */
     private boolean suits(ConnectedWorker worker, StageRun run) {
-        return !(run.isSuspect() && worker.holdsSuspect()) && keys(worker).suits(worker, run);
+        return !(run.isSuspect() && worker.suspectTurnEndMs() > clock.nowMs())
+                && keys(worker).suits(worker, run);
     }
 
     private TaskKeyChooser keys(ConnectedWorker worker) {
@@ -228,6 +229,12 @@ final class TaskDispatcher {
             StageQueue queue = pool.queue();
             if (queue != null && !queue.later().isEmpty()) {
                 next = Math.min(next, queue.later().first().dueMs());
+            }
+            if (queue != null && !queue.due().isEmpty()) {
+                for (ConnectedWorker worker : pool.workers) {
+                    long endMs = worker.suspectTurnEndMs();
+                    next = endMs > clock.nowMs() ? Math.min(next, endMs) : next;
+                }
             }
             if (queue != null && pool.workers.size() > 1 && !pool.untaken.isEmpty()) {
                 next = Math.min(next, (clock.nowMs() / STEAL_CHECK_MS + 1) * STEAL_CHECK_MS);

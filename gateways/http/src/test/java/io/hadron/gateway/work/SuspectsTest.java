@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.gateway.TestNode;
+import io.hadron.server.node.VirtualTime;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,6 +56,31 @@ class SuspectsTest {
 
         assertThat(batchesWithPoison.getLast()).isEqualTo(1);
         assertThat(shop.firstOutput().valueText()).isEqualTo("poison");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("slow")
+    void aSuspectThatHangsLetsTheNextOneRun(boolean tasks, @TempDir Path data) throws IOException {
+        VirtualTime.useIn(data);
+        try (TestNode node = new TestNode("security.mode=open", "node.data=" + data)) {
+            Shop shop = Shop.on(node, "", "maxDeliveries: 2, deadLetter: out");
+            node.apply(
+                    shop.namespace(),
+                    "{kind: Pipeline, metadata: {name: fulfil}, spec: {input: orders, stages: [{name: charge, timeout: 1h, retry: {maxAttempts: 2, backoff: {from: 1ms, to: 1ms}}}]}}");
+            shop.publish("1", "2");
+            String receive = tasks ? shop.stage() : shop.group() + "lease=1h&";
+            shop.settle(List.of(shop.one(receive), shop.one(receive)), "'fail':'killed'");
+            node.restart();
+            node.http().post("/clock/advance?by=1m").ok();
+            JsonNode hanging = shop.one(receive);
+            shop.expectNothing(receive);
+
+            node.http().post("/clock/advance?by=6m").ok();
+
+            String value = tasks ? "/root/value" : "/value";
+            assertThat(shop.one(receive).at(value)).isNotEqualTo(hanging.at(value));
+        }
     }
 
     @ParameterizedTest
