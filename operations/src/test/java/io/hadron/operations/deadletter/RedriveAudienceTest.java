@@ -79,6 +79,22 @@ class RedriveAudienceTest {
     }
 
     @Test
+    void aSinkCountsAsAnotherReader() {
+        try (LocalCall alone = LocalCall.start()) {
+            LetterOwner owner = LetterOwner.find(alone, LocalCall.NAMES, "billing");
+            assertThat(new RedriveAudience(alone, owner, false).hasOthers()).isFalse();
+
+            alone.client()
+                    .applyYaml(
+                            "{kind: Account, metadata: {name: crm}, spec: {endpoint: 'http://127.0.0.1'}}")
+                    .applyYaml(
+                            "{kind: Connector, metadata: {name: hook}, spec: {sink: webhook, input: orders, account: crm}}");
+
+            assertThat(new RedriveAudience(alone, owner, false).hasOthers()).isTrue();
+        }
+    }
+
+    @Test
     void allGroupsGetItOnRequest() {
         redrive(true);
         assertThat(others).containsExactlyInAnyOrder("mailing", "flow");
