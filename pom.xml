@@ -921,6 +921,22 @@
       </build>
     </profile>
     <profile>
+      <!-- The linters' jars, which ./hadron test puts on Maven's own class path. -->
+      <id>linters</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- The formatter, Error Prone and NullAway. They take several times as long as the compiler, so
            other builds go without them. They run inside Maven, which needs a JDK 25 and .mvn/jvm.config for them. -->
       <id>lint</id>

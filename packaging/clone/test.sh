@@ -44,9 +44,19 @@ show_last_output() {
 
 run_linters() {
     say "formatting and checking the modules that changed (all of them take several minutes) ..."
-    # Error Prone is loaded anew for each module, which would fill the default code cache.
-    MAVEN_OPTS="-XX:ReservedCodeCacheSize=256m ${MAVEN_OPTS:-}"
-    maven -q -T 2 -fae -Plint test-compile "$@" < /dev/null
+    # From the compiler's own path, Error Prone would be loaded and warmed up twice for each module.
+    linter_jars=$ROOT/target/linters.path
+    maven -q -N -Plinters dependency:build-classpath -DincludeScope=runtime "-Dmdep.outputFile=$linter_jars" < /dev/null || return
+    maven_home=$(maven --version < /dev/null | sed -n 's/^Maven home: //p')
+    class_path "$maven_home/boot"
+    # The optimizing compiler repays its work only if it inlines little.
+    MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=80 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=1000 ${MAVEN_OPTS:-}"
+    # Only this variable overrides the class path that mvn sets. The JVM reads the quotes.
+    _JAVA_OPTIONS=$(printf "'-Djava.class.path=%s:%s' %s" "$(cat "$linter_jars")" "$CP" "${_JAVA_OPTIONS:-}")
+    export _JAVA_OPTIONS
+    { maven -q -T 2 -fae -Plint test-compile "$@" < /dev/null 2>&1; echo $? > "$ROOT/target/lint.status"; } |
+        grep -v '^Picked up _JAVA_OPTIONS'
+    return "$(cat "$ROOT/target/lint.status")"
 }
 
 # build_tests [options of Maven]: compiles and packages the modules with their tests, and runs none.
