@@ -134,13 +134,14 @@
     <test.jvm.heap>-Xmx768m -XX:+UseSerialGC</test.jvm.heap>
     <!-- Most tests end before the optimizing compiler pays off. Modules whose tests compute for long set 4. -->
     <test.jvm.tier>1</test.jvm.tier>
+    <test.jvm.inlining></test.jvm.inlining>
     <!-- Surefire runs several classes of a module at a time where this is higher. -->
     <test.forks>1</test.forks>
     <!-- The quick lane has fewer seeds and rounds. Its tests spend much of their time on loading classes. -->
     <test.jvm.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.verifier>
     <test.jvm.quick>-Dhadron.quick=true -Dhadron.replication.seeds=500 -Dhadron.consumer.seeds=200 -Dhadron.pipeline.seeds=10 -Dhadron.damage.seeds=1 -Dhadron.fuzz.rounds=10 -Dhadron.kill.rounds=1 -Dhadron.class.archive=false ${test.jvm.verifier} -XX:MetaspaceSize=256m -XX:SweeperThreshold=75 -XX:TieredStopAtLevel=1</test.jvm.quick>
     <test.jvm.lane></test.jvm.lane>
-    <test.jvm.common>${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} ${test.jvm.lane} -ea "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml" -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.jvm.common>
+    <test.jvm.common>${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} ${test.jvm.inlining} ${test.jvm.lane} -ea "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml" -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.jvm.common>
     <test.argLine>${test.jvm.flags} ${test.jvm.common}</test.argLine>
     <!-- Set by the modules whose tests also run on Java 17. -->
     <test.argLine.java17></test.argLine.java17>

@@ -15,6 +15,8 @@
 
   <properties>
     <test.jvm.tier>4</test.jvm.tier>
+    <!-- With its usual inlining, the optimizing compiler takes a third of a simulation's time. -->
+    <test.jvm.inlining>-XX:FreqInlineSize=80 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=1000</test.jvm.inlining>
   </properties>
 
   <dependencies>
