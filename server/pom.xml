@@ -168,6 +168,7 @@
                 </goals>
                 <configuration>
                   <includes>
+                    <include>io/hadron/server/config/ConfigReference*</include>
                     <include>io/hadron/server/fixture/**</include>
                     <include>io/hadron/server/oidc/FakeIssuer*</include>
                     <include>io/hadron/server/registry/StubRegistry*</include>
