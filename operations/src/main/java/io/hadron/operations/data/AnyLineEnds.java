@@ -1,21 +1,16 @@
 package io.hadron.operations.data;
 
+import io.hadron.proto.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Turns the line ends CR and CR LF into LF, without reading ahead. */
-public final class AnyLineEnds extends InputStream {
+public final class AnyLineEnds extends BulkInputStream {
     private final InputStream in;
     private boolean afterReturn;
 
     public AnyLineEnds(InputStream in) {
         this.in = in;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

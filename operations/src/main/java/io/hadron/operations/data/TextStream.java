@@ -3,6 +3,7 @@ package io.hadron.operations.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.operations.OperationFailure;
+import io.hadron.proto.BulkInputStream;
 import io.hadron.proto.batch.PackedFile;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * UTF-8, and removes the mark. Other bytes stay unchanged. Detects the format on the first read.
  * Not thread-safe.
  */
-public final class TextStream extends InputStream {
+public final class TextStream extends BulkInputStream {
     private static final int HEAD = 8 << 10;
     private static final String NAMED = "config.charset says";
     private static final byte[] GZIP = {0x1f, (byte) 0x8b, 8};
@@ -73,12 +74,6 @@ public final class TextStream extends InputStream {
         TextStream stream = new TextStream(source);
         stream.onlyLines = true;
         return stream;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
@@ -270,7 +265,7 @@ public final class TextStream extends InputStream {
     }
 
     /** Converts text to UTF-8. Fails if the text is malformed. */
-    private static final class Transcoded extends InputStream {
+    private static final class Transcoded extends BulkInputStream {
         private final Reader reader;
         private final String problem;
         private final char[] characters = new char[HEAD];
@@ -290,11 +285,6 @@ public final class TextStream extends InputStream {
                             charset.newDecoder()
                                     .onMalformedInput(CodingErrorAction.REPORT)
                                     .onUnmappableCharacter(CodingErrorAction.REPORT));
-        }
-
-        @Override
-        public int read() throws IOException {
-            return fill() ? bytes[position++] & 0xff : -1;
         }
 
         @Override

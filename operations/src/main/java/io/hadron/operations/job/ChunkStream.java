@@ -2,13 +2,13 @@ package io.hadron.operations.job;
 
 import io.hadron.client.Reader;
 import io.hadron.core.model.Owned;
-import java.io.InputStream;
+import io.hadron.proto.BulkInputStream;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 
 /** Joins the chunks of a result, between which those of other results may lie. */
-final class ChunkStream extends InputStream {
+final class ChunkStream extends BulkInputStream {
     private final JobStreams streams;
     private final Reader reader;
     private final Iterator<Long> offsets;
@@ -18,11 +18,6 @@ final class ChunkStream extends InputStream {
         this.streams = streams;
         this.offsets = offsets.iterator();
         reader = streams.from(Owned.CHUNKS, offsets.getFirst());
-    }
-
-    @Override
-    public int read() {
-        return fill() ? chunk.get() & 0xff : -1;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hadron.worker.file;
 
+import io.hadron.proto.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * has taken. An unfinished file has no end: the read fails there, so that no reader takes half a
  * line or half a row for a whole one.
  */
-final class LineTap extends InputStream {
+final class LineTap extends BulkInputStream {
     /** The lines after which sixteen bits of the digest go into {@link Stored#heads}. */
     private static final long[] HEADS = {1, 2, 8, 64};
 
@@ -55,12 +56,6 @@ final class LineTap extends InputStream {
             digest = mix(digest, bytes[i]);
         }
         return digest;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

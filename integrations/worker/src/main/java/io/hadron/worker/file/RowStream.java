@@ -1,12 +1,12 @@
 package io.hadron.worker.file;
 
+import io.hadron.proto.BulkInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a CSV file as lines of JSON, for the task of a job. */
-final class RowStream extends InputStream {
+final class RowStream extends BulkInputStream {
     /** Supplies the next row; null at the end. */
     @FunctionalInterface
     interface Reader {
@@ -20,11 +20,6 @@ final class RowStream extends InputStream {
     RowStream(Reader rows, Runnable closing) {
         this.rows = rows;
         this.closing = closing;
-    }
-
-    @Override
-    public int read() throws IOException {
-        return fill() ? line.get() & 0xff : -1;
     }
 
     @Override

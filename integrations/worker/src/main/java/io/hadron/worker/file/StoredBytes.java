@@ -1,6 +1,7 @@
 package io.hadron.worker.file;
 
 import io.hadron.plugin.FileStore;
+import io.hadron.proto.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * The bytes of one version of a file, up to its listed size. It keeps a failure of the store, so
  * that the reader can tell an outage from bad content.
  */
-final class StoredBytes extends InputStream {
+final class StoredBytes extends BulkInputStream {
     private static final Logger LOG = LoggerFactory.getLogger(StoredBytes.class);
 
     /** As {@link FileStore#open}. */
@@ -31,12 +32,6 @@ final class StoredBytes extends InputStream {
         this.store = store;
         this.file = file;
         this.offset = offset;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
