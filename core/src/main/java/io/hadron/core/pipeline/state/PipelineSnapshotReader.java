@@ -10,7 +10,6 @@ import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.model.PipelineSpecCodec;
-import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -218,17 +217,18 @@ public final class PipelineSnapshotReader {
                 boolean _ = in.readFlag(); // tells older versions the end of the line
             }
         }
+        WorkflowCodec.Reader reader =
+                new WorkflowCodec.Reader(
+                        in,
+                        this::text,
+                        () -> state.payloads.hold(blob()),
+                        state.rules.isAtLeast(PipelineRules.OUTCOMES));
         if (flowParts && in.readFlag()) {
-            WorkflowCodec.Reader reader =
-                    new WorkflowCodec.Reader(
-                            in,
-                            this::text,
-                            () -> state.payloads.hold(blob()),
-                            state.rules.isAtLeast(PipelineRules.OUTCOMES));
             instance.flow = reader.flow();
             reader.progress(instance);
         } else {
-            progress(instance);
+            runs(instance);
+            reader.timeline(instance, false);
         }
         pipeline.adopt(instance);
         pipeline.instances.rows.decoded += instance.phase.isResting() ? 1 : 0;
@@ -242,27 +242,11 @@ public final class PipelineSnapshotReader {
         }
     }
 
-    private void progress(PipelineInstance instance) {
+    private void runs(PipelineInstance instance) {
         for (int stage = 0; stage < instance.runs.length; stage++) {
             if (in.readFlag()) {
                 instance.runs[stage] = run(instance, stage);
             }
-        }
-        int notes = in.readCount(1);
-        if (notes > 0) {
-            instance.notes = new TimelineNote[notes];
-            Arrays.setAll(
-                    instance.notes,
-                    _ ->
-                            new TimelineNote(
-                                    instance.startedMs + in.readSigned(),
-                                    EntryEnums.read(in, SnapshotEnums.KINDS),
-                                    in.readInt() - 1,
-                                    in.readInt(),
-                                    in.readNumber(),
-                                    text(),
-                                    text(),
-                                    PipelineEntry.Ref.NO_ITEM));
         }
     }
 

@@ -8,7 +8,6 @@ import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.model.PipelineSpecCodec;
-import io.hadron.core.pipeline.model.TimelineNote;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -256,18 +255,7 @@ public final class PipelineSnapshotWriter {
                 write(run);
             }
         }
-        out.writeNumber(instance.notes.length);
-        for (TimelineNote note : instance.notes) {
-            out.writeSigned(note.atMs() - instance.startedMs);
-            numbers(
-                    out,
-                    SnapshotEnums.KINDS.indexOf(note.kind()),
-                    note.stage() + 1L,
-                    note.attempt(),
-                    note.tookMs());
-            text(note.who());
-            text(note.text());
-        }
+        flows.timeline(instance, false);
     }
 
     private void write(StageRun run) {

@@ -6,6 +6,7 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.EntryEnums;
 import io.hadron.core.pipeline.model.ListCodec;
+import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.TimelineNote;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -78,6 +79,11 @@ final class WorkflowCodec {
                     run.tasks().forEach(this::run);
                 }
             }
+            timeline(instance, true);
+        }
+
+        /** Outside workflows, the lines in a snapshot have no items. */
+        void timeline(PipelineInstance instance, boolean items) {
             out.writeNumber(instance.notes.length);
             for (TimelineNote note : instance.notes) {
                 out.writeSigned(note.atMs() - instance.startedMs);
@@ -89,7 +95,9 @@ final class WorkflowCodec {
                         note.tookMs());
                 texts.accept(note.who());
                 texts.accept(note.text());
-                out.writeNumber(note.item() + 1L);
+                if (items) {
+                    out.writeNumber(note.item() + 1L);
+                }
             }
         }
 
@@ -172,11 +180,16 @@ final class WorkflowCodec {
                     }
                 }
             }
-            instance.notes = new TimelineNote[in.readCount(1)];
-            Arrays.setAll(instance.notes, _ -> note(instance.startedMs));
+            timeline(instance, true);
         }
 
-        private TimelineNote note(long startedMs) {
+        void timeline(PipelineInstance instance, boolean items) {
+            int count = in.readCount(1);
+            instance.notes = count == 0 ? PipelineInstance.NO_NOTES : new TimelineNote[count];
+            Arrays.setAll(instance.notes, _ -> note(instance.startedMs, items));
+        }
+
+        private TimelineNote note(long startedMs, boolean items) {
             return new TimelineNote(
                     startedMs + in.readSigned(),
                     EntryEnums.read(in, SnapshotEnums.KINDS),
@@ -185,7 +198,7 @@ final class WorkflowCodec {
                     in.readNumber(),
                     texts.get(),
                     texts.get(),
-                    in.readInt() - 1);
+                    items ? in.readInt() - 1 : PipelineEntry.Ref.NO_ITEM);
         }
 
         private void run(StageRun run) {

@@ -24,11 +24,7 @@ public final class WorkflowTaskInputs {
             List<Integer> counts, int item, @Nullable Cause cause, boolean cancelling) {}
 
     /** The stage that was given up, and why. Without a stage, the instance was cancelled. */
-    public record Cause(String stage, String reason, @Nullable Doubt doubt) {
-        public Cause(String stage, String reason) {
-            this(stage, reason, null);
-        }
-    }
+    public record Cause(String stage, String reason, @Nullable Doubt doubt) {}
 
     /** A failed or stopped task that may have had its effect. */
     public record Doubt(String stage, int item, int run) {}
