@@ -63,97 +63,46 @@ public record PublisherOptions(
 
     /** Returns a copy with another batch delay. */
     public PublisherOptions withBatchDelay(Duration value) {
-        return new PublisherOptions(
-                value,
-                batchBytes,
-                bufferBytes,
-                whenFull,
-                compression,
-                acks,
-                deliveryTimeout,
-                partitioner);
+        return withBatching(value, batchBytes, bufferBytes, whenFull);
     }
 
     /** Returns a copy with another batch size, in bytes. */
     public PublisherOptions withBatchBytes(int value) {
-        return new PublisherOptions(
-                batchDelay,
-                value,
-                bufferBytes,
-                whenFull,
-                compression,
-                acks,
-                deliveryTimeout,
-                partitioner);
+        return withBatching(batchDelay, value, bufferBytes, whenFull);
     }
 
     /** Returns a copy with another buffer size, in bytes. */
     public PublisherOptions withBufferBytes(int value) {
-        return new PublisherOptions(
-                batchDelay,
-                batchBytes,
-                value,
-                whenFull,
-                compression,
-                acks,
-                deliveryTimeout,
-                partitioner);
+        return withBatching(batchDelay, batchBytes, value, whenFull);
     }
 
     /** Returns a copy that waits or fails when the buffer is full. */
     public PublisherOptions withWhenFull(WhenFull value) {
-        return new PublisherOptions(
-                batchDelay,
-                batchBytes,
-                bufferBytes,
-                value,
-                compression,
-                acks,
-                deliveryTimeout,
-                partitioner);
+        return withBatching(batchDelay, batchBytes, bufferBytes, value);
     }
 
     /** Returns a copy with another compression. */
     public PublisherOptions withCompression(Compression value) {
-        return new PublisherOptions(
-                batchDelay,
-                batchBytes,
-                bufferBytes,
-                whenFull,
-                value,
-                acks,
-                deliveryTimeout,
-                partitioner);
+        return withSending(value, acks, deliveryTimeout, partitioner);
     }
 
     /** Returns a copy with another acknowledgement mode. */
     public PublisherOptions withAcks(Acks value) {
-        return new PublisherOptions(
-                batchDelay,
-                batchBytes,
-                bufferBytes,
-                whenFull,
-                compression,
-                value,
-                deliveryTimeout,
-                partitioner);
+        return withSending(compression, value, deliveryTimeout, partitioner);
     }
 
     /** Returns a copy with another delivery timeout. */
     public PublisherOptions withDeliveryTimeout(Duration value) {
-        return new PublisherOptions(
-                batchDelay,
-                batchBytes,
-                bufferBytes,
-                whenFull,
-                compression,
-                acks,
-                value,
-                partitioner);
+        return withSending(compression, acks, value, partitioner);
     }
 
     /** Returns a copy with another partitioner. */
     public PublisherOptions withPartitioner(Partitioner value) {
+        return withSending(compression, acks, deliveryTimeout, value);
+    }
+
+    private PublisherOptions withBatching(
+            Duration batchDelay, int batchBytes, int bufferBytes, WhenFull whenFull) {
         return new PublisherOptions(
                 batchDelay,
                 batchBytes,
@@ -162,6 +111,19 @@ public record PublisherOptions(
                 compression,
                 acks,
                 deliveryTimeout,
-                value);
+                partitioner);
+    }
+
+    private PublisherOptions withSending(
+            Compression compression, Acks acks, Duration deliveryTimeout, Partitioner partitioner) {
+        return new PublisherOptions(
+                batchDelay,
+                batchBytes,
+                bufferBytes,
+                whenFull,
+                compression,
+                acks,
+                deliveryTimeout,
+                partitioner);
     }
 }

@@ -176,7 +176,11 @@ class DueTimesTest {
         IntFunction<ScheduleSpec> at =
                 minute ->
                         new ScheduleSpec(
-                                CronText.parse(minute + " * * * *"), "UTC", name.name(), "t");
+                                CronText.parse(minute + " * * * *"),
+                                "UTC",
+                                name.name(),
+                                "t",
+                                false);
         ScheduleInfo schedule =
                 ScheduleInfo.created(
                         meta,

@@ -139,7 +139,7 @@ class PlanTranscriptTest {
         var mirrors =
                 state.streams().stream()
                         .filter(stream -> streams.contains(stream.ref().name()))
-                        .map(stream -> new MirrorCommand.Promoted(stream.id()))
+                        .map(stream -> new MirrorCommand.Promoted(stream.id(), 0, List.of()))
                         .toList();
         return apply(new MirrorCommand.Promote(mirrors, false, 3_000))
                         instanceof MetadataOutcome.Rejected refused

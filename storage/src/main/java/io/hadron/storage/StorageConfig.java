@@ -26,16 +26,6 @@ public record StorageConfig(
         }
     }
 
-    public StorageConfig(
-            Path dir,
-            SyncMode sync,
-            Duration syncInterval,
-            StorageMemory memory,
-            StorageLimits limits,
-            StorageSpace space) {
-        this(dir, sync, syncInterval, memory, limits, space, true);
-    }
-
     /** The default settings for a directory. */
     public static StorageConfig at(Path dir) {
         return new StorageConfig(
@@ -44,7 +34,8 @@ public record StorageConfig(
                 Duration.ofMillis(200),
                 StorageMemory.DEFAULT,
                 StorageLimits.DEFAULT,
-                StorageSpace.DEFAULT);
+                StorageSpace.DEFAULT,
+                true);
     }
 
     public StorageConfig withSync(SyncMode mode) {

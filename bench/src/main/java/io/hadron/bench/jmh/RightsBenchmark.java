@@ -110,6 +110,7 @@ spec: {allow: [{namespace: default, publish: ["order*"]}]}
                                 1,
                                 1,
                                 true,
+                                false,
                                 1),
                         MetadataCommand.ApplyChangeSet.of(
                                 ChangeSet.apply("", parsed.documents(), ChangeSet.Options.NONE),

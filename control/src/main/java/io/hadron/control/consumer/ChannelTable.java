@@ -93,16 +93,6 @@ public final class ChannelTable {
             boolean takesRuns,
             boolean knowsWaits,
             boolean isolates) {
-        /** A consumer that is not told of waits. */
-        public Joining(
-                String name,
-                long credit,
-                boolean reportsTakes,
-                boolean knowsAsides,
-                long pullBytes,
-                boolean takesRuns) {
-            this(name, credit, reportsTakes, knowsAsides, pullBytes, takesRuns, false, false);
-        }
 
         /** A consumer that gets one message of a key at a time. */
         public Joining(
@@ -111,7 +101,7 @@ public final class ChannelTable {
                 boolean reportsTakes,
                 boolean knowsAsides,
                 long pullBytes) {
-            this(name, credit, reportsTakes, knowsAsides, pullBytes, false);
+            this(name, credit, reportsTakes, knowsAsides, pullBytes, false, false, false);
         }
 
         /** A consumer that does not pull. */

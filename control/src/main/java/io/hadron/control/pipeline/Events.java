@@ -117,14 +117,16 @@ final class Events {
                         truncated,
                         bytes.remaining(),
                         check,
-                        checked ? id(record) : 0),
+                        checked ? id(record) : 0,
+                        null),
                 bytes);
     }
 
     /** Returns only the offset, the key and the id of a record. */
     static InputEvent keyOf(RecordView record) {
         byte[] key = record.copyKey();
-        return new InputEvent(record.offset(), hash(key), 0, 0, false, 0, check(key), id(record));
+        return new InputEvent(
+                record.offset(), hash(key), 0, 0, false, 0, check(key), id(record), null);
     }
 
     /** Returns the record of {@link PayloadRef#TIMEOUT}. */

@@ -12,6 +12,7 @@ import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.view.InstanceFinder;
 import io.hadron.core.pipeline.view.InstanceView;
@@ -86,7 +87,7 @@ record InstanceOrder(
         if (writer.metadata().featureLevel() < FeatureLevel.OUTCOMES) {
             return Failures.of(ErrorCode.UNAVAILABLE, "the leader is below feature level 13");
         }
-        writer.step(new PipelineInput.Safeguard());
+        writer.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         InstanceView instance = view.instance(request.getOffset());
         if (instance != null && request.getRun() != 0 && instance.run() != request.getRun()) {
             return refusal(new PipelineOutcome.Unfit("it was run again, as run " + instance.run()));

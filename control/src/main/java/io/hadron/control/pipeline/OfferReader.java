@@ -312,6 +312,7 @@ final class OfferReader {
                 false,
                 event.getSize(),
                 event.getKeyCheck(),
-                event.getId());
+                event.getId(),
+                null);
     }
 }

@@ -21,6 +21,7 @@ import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
@@ -350,18 +351,7 @@ public final class PipelineTerm {
 
     private void followLevel() {
         int level = writer.metadata().featureLevel();
-        if (level >= FeatureLevel.PIPELINE_DELAYS) {
-            writer.step(new PipelineInput.Upgrade());
-        }
-        if (level >= FeatureLevel.OUTCOMES) {
-            writer.step(new PipelineInput.Safeguard());
-        }
-        if (level >= FeatureLevel.JOURNAL) {
-            writer.step(new PipelineInput.BeginRows());
-        }
-        if (level >= FeatureLevel.HANDLERS) {
-            writer.step(new PipelineInput.BeginHandlerRules());
-        }
+        writer.step(new PipelineInput.RaiseRules(PipelineRules.at(level)));
         long origin = level < FeatureLevel.SURVIVAL ? 0 : partition.originAt(Long.MAX_VALUE);
         if (origin != 0 && partition.originAt(0) == 0) {
             writer.step(new PipelineInput.Salt(origin));

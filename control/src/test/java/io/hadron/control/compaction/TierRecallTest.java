@@ -7,6 +7,7 @@ import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.Timestamps;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -24,7 +25,11 @@ class TierRecallTest extends TieredTrio {
                 3,
                 TIERED.retention(),
                 StreamSpec.DEFAULT_MAX_RECORD_SIZE,
-                new Dedupe(ids, Duration.ofDays(1), 100_000));
+                new Dedupe(ids, Duration.ofDays(1), 100_000),
+                null,
+                null,
+                Timestamps.PRODUCER,
+                false);
     }
 
     private void cutOff(int node) {

@@ -350,7 +350,12 @@ public final class Trio {
                 members.members(),
                 learners.members(),
                 List.of(),
-                leaving);
+                leaving,
+                List.of(),
+                null,
+                0,
+                null,
+                List.of());
     }
 
     private void onLog(NodeId to, Consumer<ReplicaLog> news) {

@@ -180,7 +180,7 @@ class ConsumerFailoverTest {
             leader.ask(() -> {
                 ConsumerController consumers = leader.consumers;
                 long endWithSeek = consumers.log().endOffset() + 1;
-                consumers.leader().step(new ConsumerInput.Seek(GROUP, 1));
+                consumers.leader().step(new ConsumerInput.Seek(GROUP, 1, true, List.of()));
                 new ProgressReader(consumers.partition(), consumers, _ -> true)
                         .read(
                                 List.of(group),

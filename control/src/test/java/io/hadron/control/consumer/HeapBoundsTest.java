@@ -15,6 +15,7 @@ import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
@@ -239,11 +240,13 @@ class HeapBoundsTest {
     private static void work(PartitionBench bench) {
         PipelineMachine machine = bench.consumers.pipelines().machine();
         long now = bench.clock.millis();
-        var joined = machine.step(new PipelineInput.WorkerJoined(ID, "a", "w", 1_000), now);
+        var joined = machine.step(new PipelineInput.WorkerJoined(ID, "a", "w", 1_000, false), now);
         ConnectedWorker worker = ((PipelineOutcome.Joined) joined.outcome()).worker();
         var targets = List.of(new TargetPartition(bench.partition.place().stream(), 0));
         var outputs = List.of(BatchBuilder.single(now, null, new byte[1], List.of()));
-        for (var effect : machine.step(new PipelineInput.OfferTasks(1_000), now).effects()) {
+        for (var effect :
+                machine.step(new PipelineInput.OfferTasks(1_000, ListHeapBudget.ANY), now)
+                        .effects()) {
             if (effect instanceof PipelineEffect.SendTasks(List<AssignedTask> tasks)) {
                 for (AssignedTask task : tasks) {
                     var done =
@@ -253,7 +256,7 @@ class HeapBoundsTest {
                 }
             }
         }
-        machine.step(new PipelineInput.WorkerLeft(worker), now);
+        machine.step(new PipelineInput.WorkerLeft(worker, false), now);
         bench.consumers.pipelines().queueFlush();
     }
 

@@ -62,6 +62,7 @@ final class Schemas {
                                 1,
                                 1,
                                 true,
+                                false,
                                 0),
                         MetadataCommand.ApplyChangeSet.of(changes(documents), 0))) {
             state = MetadataMachine.apply(state, state.version() + 1, command).state();

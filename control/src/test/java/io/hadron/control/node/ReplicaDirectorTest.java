@@ -153,7 +153,12 @@ class ReplicaDirectorTest {
                 established,
                 List.of(),
                 List.of(),
-                leaving);
+                leaving,
+                List.of(),
+                null,
+                0,
+                null,
+                List.of());
     }
 
     private <T> T ask(Supplier<T> question) {

@@ -72,6 +72,11 @@ class TermRequestsTest {
                                 ALL,
                                 List.of(),
                                 List.of(),
+                                List.of(),
+                                List.of(),
+                                null,
+                                0,
+                                null,
                                 List.of())));
         return MetadataState.load(entries, started.version());
     }

@@ -23,7 +23,7 @@ class AdmissionLimitTest implements ProduceAnswer {
         StreamController partition = new Trio().leader();
         long transaction = TransactionIds.first(0) + 1;
         for (int offset = 1; offset <= 100_000; offset++) {
-            partition.intents().appended(new Intent(transaction, offset, offset + 1L));
+            partition.intents().appended(new Intent(transaction, offset, offset + 1L, 0));
         }
 
         partition.produce(

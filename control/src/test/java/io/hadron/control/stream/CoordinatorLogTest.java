@@ -28,7 +28,7 @@ class CoordinatorLogTest implements CoordinatorLog.Owner, JoinAnswer {
     void onlyACommitThatDropsLeftoversReloadsTheCoordinator(
             int epoch, boolean commit, boolean reloads) {
         long producer = TransactionIds.firstOfKafka(0);
-        trio.leader().participant().appended(new Intent(producer, 0, 1));
+        trio.leader().participant().appended(new Intent(producer, 0, 1, 0));
         CoordinatorLog log = CoordinatorLog.open(trio.leader(), this);
         var marker = new KafkaMarker(new ProducerEpoch(producer, epoch), 1, commit);
         var items = KafkaTxItems.newBuilder().addEnds(KafkaEnds.message(marker));
@@ -48,10 +48,10 @@ class CoordinatorLogTest implements CoordinatorLog.Owner, JoinAnswer {
         var claim = new TransactionClaim("sink", true);
         CoordinatorLog log = CoordinatorLog.open(trio.leader(), this);
         for (int offset = 1; offset < Admission.MAX_OPEN_INTENTS; offset++) {
-            trio.leader().intents().appended(new Intent(large, offset, offset + 1L));
+            trio.leader().intents().appended(new Intent(large, offset, offset + 1L, 0));
         }
         log.join(claim, new ProducerEpoch(large, 0), this);
-        trio.leader().intents().appended(new Intent(small, 0, 1));
+        trio.leader().intents().appended(new Intent(small, 0, 1, 0));
         log.join(claim, new ProducerEpoch(small, 0), this);
         assertThat(refusals).isEmpty();
 

@@ -16,7 +16,7 @@ class HeldReportsTest {
     @Test
     void aTransactionIsOverdueOnlyWhileItsControllerIsSilent() {
         long producer = TransactionIds.firstOfKafka(0);
-        trio.leader().participant().appended(new Intent(producer, 0, 1));
+        trio.leader().participant().appended(new Intent(producer, 0, 1, 0));
         assertThat(overdueAfterFiftySeconds()).isZero();
         assertThat(overdueAfterFiftySeconds()).isOne();
         var receipt = KafkaTxItems.newBuilder().addReceipts(producer);

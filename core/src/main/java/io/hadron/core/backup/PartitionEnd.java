@@ -20,11 +20,6 @@ public record PartitionEnd(
         Marks marks,
         long start) {
 
-    public PartitionEnd(
-            long term, long lowMark, long end, OffsetRanges open, long passEnd, Marks marks) {
-        this(term, lowMark, end, open, passEnd, marks, 0);
-    }
-
     /** The outcomes of all batches below this offset are final. The next copy goes on here. */
     public long settledEnd() {
         return open.isEmpty() ? end : open.first();

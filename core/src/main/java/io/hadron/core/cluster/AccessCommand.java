@@ -38,15 +38,6 @@ public sealed interface AccessCommand extends MetadataCommand {
             long timeMs,
             ScramVerifier verifier)
             implements AccessCommand {
-        public CreateToken(
-                String name,
-                TokenHash hash,
-                List<String> roles,
-                String createdBy,
-                long expiresMs,
-                long timeMs) {
-            this(name, hash, roles, createdBy, expiresMs, timeMs, ScramVerifier.NONE);
-        }
 
         public CreateToken {
             name = AccessText.name(name);

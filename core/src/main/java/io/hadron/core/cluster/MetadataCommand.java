@@ -107,27 +107,6 @@ public sealed interface MetadataCommand
             boolean unsure,
             long timeMs)
             implements MetadataCommand {
-        /** A start with a store that knows where its journal ends. */
-        public NodeStarted(
-                UUID clusterId,
-                NodeId node,
-                NodeProfile profile,
-                UUID storeId,
-                long session,
-                long incarnation,
-                boolean onlyUnsynced,
-                long timeMs) {
-            this(
-                    clusterId,
-                    node,
-                    profile,
-                    storeId,
-                    session,
-                    incarnation,
-                    onlyUnsynced,
-                    false,
-                    timeMs);
-        }
 
         /** A start after which a raised incarnation means any loss of data. */
         public NodeStarted(
@@ -138,7 +117,7 @@ public sealed interface MetadataCommand
                 long session,
                 long incarnation,
                 long timeMs) {
-            this(clusterId, node, profile, storeId, session, incarnation, false, timeMs);
+            this(clusterId, node, profile, storeId, session, incarnation, false, false, timeMs);
         }
 
         /** A start with the first incarnation and only a client address. */

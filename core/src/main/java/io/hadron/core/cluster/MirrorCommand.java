@@ -74,17 +74,7 @@ public sealed interface MirrorCommand extends MetadataCommand {
                 MirrorState.Pin pin,
                 int partitions,
                 DataSize maxRecordSize) {
-            this(stream, epoch, pin, partitions, maxRecordSize, "");
-        }
-
-        public Pinned(
-                ObjectId stream,
-                long epoch,
-                MirrorState.Pin pin,
-                int partitions,
-                DataSize maxRecordSize,
-                String obstacle) {
-            this(stream, epoch, pin, partitions, maxRecordSize, obstacle, false);
+            this(stream, epoch, pin, partitions, maxRecordSize, "", false);
         }
 
         public Pinned withDense(boolean isDense) {
@@ -181,10 +171,6 @@ public sealed interface MirrorCommand extends MetadataCommand {
         public Promoted {
             Range.check("ends", ends.size(), 0, StreamSpec.MAX_PARTITIONS);
             ends = List.copyOf(ends);
-        }
-
-        public Promoted(ObjectId stream) {
-            this(stream, 0, List.of());
         }
     }
 }

@@ -49,11 +49,6 @@ final class Delivery {
     /** The deadlines of the offsets, or null if the group has no ack timeout. Not durable. */
     private @Nullable Deadlines deadlines;
 
-    /** Creates a delivery that counts as an attempt at once. */
-    Delivery(long number, long member, long sinceMs, List<AttemptRange> ranges) {
-        this(number, member, sinceMs, ranges, true);
-    }
-
     Delivery(long number, long member, long sinceMs, List<AttemptRange> ranges, boolean counted) {
         this.counted = counted;
         this.number = number;

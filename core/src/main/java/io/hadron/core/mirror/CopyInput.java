@@ -56,25 +56,10 @@ public sealed interface CopyInput {
             boolean neverWritten,
             String tierWait)
             implements OfAttempt {
-        /** A push of a source that does not wait for its tier. */
-        public Pushed(
-                long attempt,
-                long offset,
-                long next,
-                long sourceEnd,
-                long sourceFirst,
-                boolean neverWritten) {
-            this(attempt, offset, next, sourceEnd, sourceFirst, neverWritten, "");
-        }
 
         /** A push of a spaced source. */
         public Pushed(long attempt, long offset, long next, long sourceEnd, long sourceFirst) {
-            this(attempt, offset, next, sourceEnd, sourceFirst, false);
-        }
-
-        /** A push of a source that has deleted nothing. */
-        public Pushed(long attempt, long offset, long next, long sourceEnd) {
-            this(attempt, offset, next, sourceEnd, 0);
+            this(attempt, offset, next, sourceEnd, sourceFirst, false, "");
         }
     }
 

@@ -90,40 +90,6 @@ public record ControlGroup(
         }
     }
 
-    /** Creates a group that has never lost entries. */
-    public ControlGroup(
-            ControlGroupId id,
-            ControlGroupKind kind,
-            ObjectId stream,
-            int partition,
-            List<NodeId> replicas,
-            NodeId leader,
-            long term,
-            long establishedTerm,
-            List<NodeId> establishedReplicas,
-            List<NodeId> learners,
-            List<NodeId> caughtUp,
-            List<NodeId> leaving) {
-        this(
-                id,
-                kind,
-                stream,
-                partition,
-                replicas,
-                leader,
-                term,
-                establishedTerm,
-                establishedReplicas,
-                learners,
-                caughtUp,
-                leaving,
-                List.of(),
-                null,
-                0,
-                null,
-                List.of());
-    }
-
     /** Creates a group in its first term, led by the first replica. */
     public static ControlGroup created(
             ControlGroupId id,
@@ -143,6 +109,11 @@ public record ControlGroup(
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
+                List.of(),
+                null,
+                0,
+                null,
                 List.of());
     }
 

@@ -40,41 +40,6 @@ public record GroupSpec(
         }
     }
 
-    /** A group that takes all records, with the default for {@code laterWithin}. */
-    public GroupSpec(
-            ObjectName stream,
-            Ordering ordering,
-            DeliveryPolicy delivery,
-            @Nullable ObjectName deadLetter,
-            StartPosition start,
-            OpenTransactions openTransactions,
-            OnFailure onFailure,
-            boolean mirror) {
-        this(
-                stream,
-                ordering,
-                delivery,
-                deadLetter,
-                start,
-                openTransactions,
-                onFailure,
-                mirror,
-                List.of(),
-                Postponement.DEFAULT_WITHIN);
-    }
-
-    /** A local group. */
-    public GroupSpec(
-            ObjectName stream,
-            Ordering ordering,
-            DeliveryPolicy delivery,
-            @Nullable ObjectName deadLetter,
-            StartPosition start,
-            OpenTransactions openTransactions,
-            OnFailure onFailure) {
-        this(stream, ordering, delivery, deadLetter, start, openTransactions, onFailure, false);
-    }
-
     /** A group with the default for {@code onFailure}. */
     public GroupSpec(
             ObjectName stream,
@@ -83,7 +48,17 @@ public record GroupSpec(
             @Nullable ObjectName deadLetter,
             StartPosition start,
             OpenTransactions openTransactions) {
-        this(stream, ordering, delivery, deadLetter, start, openTransactions, OnFailure.HOLD);
+        this(
+                stream,
+                ordering,
+                delivery,
+                deadLetter,
+                start,
+                openTransactions,
+                OnFailure.HOLD,
+                false,
+                List.of(),
+                Postponement.DEFAULT_WITHIN);
     }
 
     /** All defaults. A new group begins at the first record, as users of a work queue expect. */

@@ -26,27 +26,6 @@ public record NodeInfo(
         NodeState state,
         NodeMode mode,
         SortedMap<String, String> configured) {
-    /** Creates a node without overridden properties. */
-    public NodeInfo(
-            NodeId id,
-            NodeProfile profile,
-            UUID storeId,
-            long session,
-            long incarnation,
-            long startedMs,
-            NodeState state,
-            NodeMode mode) {
-        this(
-                id,
-                profile,
-                storeId,
-                session,
-                incarnation,
-                startedMs,
-                state,
-                mode,
-                Collections.emptySortedMap());
-    }
 
     public NodeInfo {
         Range.check("session", session, 0, Long.MAX_VALUE);

@@ -55,20 +55,9 @@ public record Retention(
                 compact && compactWithin != null ? checked("compactWithin", compactWithin) : null;
     }
 
-    /** Limits without a tier. */
-    public Retention(
-            @Nullable Duration time,
-            @Nullable DataSize size,
-            boolean compact,
-            Duration compactAfter,
-            Duration tombstoneTime,
-            @Nullable Duration compactWithin) {
-        this(time, size, compact, compactAfter, tombstoneTime, compactWithin, null);
-    }
-
     /** Limits without key compaction. */
     public Retention(@Nullable Duration time, @Nullable DataSize size) {
-        this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME, null);
+        this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME, null, null);
     }
 
     /** Returns these limits with key compaction. */

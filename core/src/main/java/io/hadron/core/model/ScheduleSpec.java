@@ -17,11 +17,6 @@ public record ScheduleSpec(Cron cron, String zone, ObjectName stream, String typ
     /** No event of a schedule is larger. */
     public static final DataSize EVENT_SIZE = new DataSize(2 << 10);
 
-    /** A local schedule. */
-    public ScheduleSpec(Cron cron, String zone, ObjectName stream, String type) {
-        this(cron, zone, stream, type, false);
-    }
-
     /**
      * The times of a schedule between two changes.
      *

@@ -164,17 +164,6 @@ public sealed interface SchemaObject {
             periods = List.copyOf(periods);
         }
 
-        /** A schedule that is no copy. */
-        public ScheduleInfo(
-                ObjectMeta meta,
-                QualifiedName name,
-                ObjectId streamId,
-                int partitions,
-                ScheduleSpec spec,
-                List<ScheduleSpec.Period> periods) {
-            this(meta, name, streamId, partitions, spec, periods, ScheduleLineage.NONE);
-        }
-
         public static ScheduleInfo created(
                 ObjectMeta meta, QualifiedName name, StreamInfo stream, ScheduleSpec spec) {
             return new ScheduleInfo(
@@ -183,7 +172,8 @@ public sealed interface SchemaObject {
                     stream.id(),
                     stream.spec().partitions(),
                     spec,
-                    List.of(spec.since(meta.createdMs())));
+                    List.of(spec.since(meta.createdMs())),
+                    ScheduleLineage.NONE);
         }
 
         public ScheduleInfo changed(ObjectMeta nextMeta, ScheduleSpec next) {

@@ -92,11 +92,6 @@ public record StageSpec(
             }
         }
 
-        /** Creates a wait that is given up at its time limit. */
-        public Await(List<String> types, @Nullable Duration timeout) {
-            this(types, timeout, false);
-        }
-
         public List<Output> outputs() {
             if (types.isEmpty()) {
                 return List.of();

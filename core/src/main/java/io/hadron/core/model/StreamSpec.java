@@ -37,27 +37,6 @@ public record StreamSpec(
         Range.check("maxRecordSize", maxRecordSize.bytes(), 1, LARGEST_RECORD_SIZE.bytes());
     }
 
-    /** A stream that is no mirror. */
-    public StreamSpec(
-            StreamType type,
-            int partitions,
-            int replicas,
-            Retention retention,
-            DataSize maxRecordSize,
-            @Nullable Dedupe dedupe) {
-        this(
-                type,
-                partitions,
-                replicas,
-                retention,
-                maxRecordSize,
-                dedupe,
-                null,
-                null,
-                Timestamps.PRODUCER,
-                false);
-    }
-
     /** A stream whose type has the default settings. */
     public StreamSpec(
             StreamType type,
@@ -71,7 +50,11 @@ public record StreamSpec(
                 replicas,
                 retention,
                 maxRecordSize,
-                type == StreamType.OUT_TABLE ? Dedupe.DEFAULT : null);
+                type == StreamType.OUT_TABLE ? Dedupe.DEFAULT : null,
+                null,
+                null,
+                Timestamps.PRODUCER,
+                false);
     }
 
     /** One partition, one replica, unlimited retention. */
@@ -81,115 +64,35 @@ public record StreamSpec(
     }
 
     public StreamSpec withPartitions(int count) {
-        return new StreamSpec(
-                type,
-                count,
-                replicas,
-                retention,
-                maxRecordSize,
-                dedupe,
-                mirror,
-                offsets,
-                timestamps,
-                wasCompacted);
+        return withSizes(count, replicas, retention, maxRecordSize);
     }
 
     public StreamSpec withReplicas(int count) {
-        return new StreamSpec(
-                type,
-                partitions,
-                count,
-                retention,
-                maxRecordSize,
-                dedupe,
-                mirror,
-                offsets,
-                timestamps,
-                wasCompacted);
+        return withSizes(partitions, count, retention, maxRecordSize);
     }
 
     public StreamSpec withRetention(Retention kept) {
-        return new StreamSpec(
-                type,
-                partitions,
-                replicas,
-                kept,
-                maxRecordSize,
-                dedupe,
-                mirror,
-                offsets,
-                timestamps,
-                wasCompacted);
+        return withSizes(partitions, replicas, kept, maxRecordSize);
     }
 
     public StreamSpec withMaxRecordSize(DataSize size) {
-        return new StreamSpec(
-                type,
-                partitions,
-                replicas,
-                retention,
-                size,
-                dedupe,
-                mirror,
-                offsets,
-                timestamps,
-                wasCompacted);
+        return withSizes(partitions, replicas, retention, size);
     }
 
     public StreamSpec withMirror(@Nullable MirrorSpec origin) {
-        return new StreamSpec(
-                type,
-                partitions,
-                replicas,
-                retention,
-                maxRecordSize,
-                dedupe,
-                origin,
-                offsets,
-                timestamps,
-                wasCompacted);
+        return withLog(origin, offsets, timestamps, wasCompacted);
     }
 
     public StreamSpec withOffsets(@Nullable OffsetKind kind) {
-        return new StreamSpec(
-                type,
-                partitions,
-                replicas,
-                retention,
-                maxRecordSize,
-                dedupe,
-                mirror,
-                kind,
-                timestamps,
-                wasCompacted);
+        return withLog(mirror, kind, timestamps, wasCompacted);
     }
 
     public StreamSpec withTimestamps(Timestamps rules) {
-        return new StreamSpec(
-                type,
-                partitions,
-                replicas,
-                retention,
-                maxRecordSize,
-                dedupe,
-                mirror,
-                offsets,
-                rules,
-                wasCompacted);
+        return withLog(mirror, offsets, rules, wasCompacted);
     }
 
     public StreamSpec withWasCompacted(boolean was) {
-        return new StreamSpec(
-                type,
-                partitions,
-                replicas,
-                retention,
-                maxRecordSize,
-                dedupe,
-                mirror,
-                offsets,
-                timestamps,
-                was);
+        return withLog(mirror, offsets, timestamps, was);
     }
 
     public boolean isDense() {
@@ -241,5 +144,38 @@ public record StreamSpec(
                                 + (offsets == null ? "" : ", offsets=" + offsets)
                                 + (timestamps.equals(Timestamps.PRODUCER) ? "" : ", " + timestamps)
                                 + (wasCompacted ? ", wasCompacted" : ""));
+    }
+
+    private StreamSpec withSizes(
+            int partitions, int replicas, Retention retention, DataSize maxRecordSize) {
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                offsets,
+                timestamps,
+                wasCompacted);
+    }
+
+    private StreamSpec withLog(
+            @Nullable MirrorSpec mirror,
+            @Nullable OffsetKind offsets,
+            Timestamps timestamps,
+            boolean wasCompacted) {
+        return new StreamSpec(
+                type,
+                partitions,
+                replicas,
+                retention,
+                maxRecordSize,
+                dedupe,
+                mirror,
+                offsets,
+                timestamps,
+                wasCompacted);
     }
 }

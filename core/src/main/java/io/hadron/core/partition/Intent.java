@@ -15,10 +15,6 @@ public record Intent(long transaction, long from, long to, int epoch) {
         epoch = ProducerEpoch.isKafka(transaction) ? epoch : 0;
     }
 
-    public Intent(long transaction, long from, long to) {
-        this(transaction, from, to, 0);
-    }
-
     public long count() {
         return to - from;
     }

@@ -97,9 +97,8 @@ public final class PipelineMachine {
     }
 
     /**
-     * Starts to lead. The attempts that were running wait for their workers; before {@link
-     * PipelineInput.Safeguard} they have failed. The input must reach the head of each pipeline
-     * that stays.
+     * Starts to lead. The attempts that were running wait for their workers; below feature level 13
+     * they have failed. The input must reach the head of each pipeline that stays.
      *
      * @param batchBytes the size up to which outputs share a batch
      * @return the record that collects the entries of this term

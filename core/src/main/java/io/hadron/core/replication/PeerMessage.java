@@ -204,10 +204,6 @@ public sealed interface PeerMessage {
             check(term > 0 && entryTerm > 0, "copied entries", term, entryTerm);
             check(0 <= base && base < end, "copied entries", base, end);
         }
-
-        public CopiedEntries(long term, long prevTerm, long entryTerm, long base, long end) {
-            this(term, prevTerm, entryTerm, base, end, TermKind.BATCH);
-        }
     }
 
     /**

@@ -60,25 +60,7 @@ public sealed interface ReplicationInput {
                     establishedTerm,
                     establishedReplicas,
                     learners,
-                    TermKind.BATCH);
-        }
-
-        public Designated(
-                long term,
-                NodeId leader,
-                ReplicaSet replicas,
-                long establishedTerm,
-                ReplicaSet establishedReplicas,
-                ReplicaSet learners,
-                TermKind kind) {
-            this(
-                    term,
-                    leader,
-                    replicas,
-                    establishedTerm,
-                    establishedReplicas,
-                    learners,
-                    kind,
+                    TermKind.BATCH,
                     CommittedPrefix.NONE,
                     ReplicaSet.NONE);
         }

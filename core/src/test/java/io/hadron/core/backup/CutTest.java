@@ -27,10 +27,11 @@ class CutTest {
         Cut cut = new Cut(BEFORE);
         for (; cut.step() != Cut.Step.CHECK; cut.advance()) {
             if (cut.step() == Cut.Step.READ_ENDS) {
-                cut.ended(7, new PartitionEnd(term, 0, 100, open, 0, Marks.NONE));
+                cut.ended(7, new PartitionEnd(term, 0, 100, open, 0, Marks.NONE, 0));
             } else if (cut.step() == Cut.Step.READ_PASSES) {
                 cut.ended(
-                        7, new PartitionEnd(5, 0, 200, OffsetRanges.empty(), passEnd, Marks.NONE));
+                        7,
+                        new PartitionEnd(5, 0, 200, OffsetRanges.empty(), passEnd, Marks.NONE, 0));
             }
         }
         return cut;

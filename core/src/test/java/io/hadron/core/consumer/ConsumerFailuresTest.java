@@ -17,6 +17,7 @@ import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Restarts, timeouts and dead letters, rule by rule. */
@@ -133,7 +134,7 @@ class ConsumerFailuresTest {
     @Test
     void sequencesGoOnAfterASeek() {
         rig.records(2).join(1, 100).push().reject(1, 0, "a");
-        rig.step(new ConsumerInput.Seek(GROUP, 0)).push().reject(1, 0, "b");
+        rig.step(new ConsumerInput.Seek(GROUP, 0, true, List.of())).push().reject(1, 0, "b");
         assertThat(rig.said())
                 .containsSubsequence(
                         "dead letter 0/0 to 99: 0 REJECTED after 1, a",

@@ -17,6 +17,7 @@ import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.core.consumer.model.SettleItem;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Handing out and settling, rule by rule. */
@@ -195,11 +196,11 @@ class ConsumerRulesTest {
         rig.records(10).join(1, 100).push().ack(1, 0, 3);
         DeliveryToken old = rig.token();
         rig.said();
-        rig.step(new ConsumerInput.Seek(GROUP, 2)).push();
+        rig.step(new ConsumerInput.Seek(GROUP, 2, true, List.of())).push();
         assertThat(rig.said()).containsExactly("epoch 2 at 2", "to 1: 2-9");
         rig.settle(1, SettleItem.ack(old, OffsetRanges.of(5, 6)));
         assertThat(rig.said()).containsExactly("settled 0, stale 5");
-        rig.step(new ConsumerInput.Seek(GROUP, 11));
+        rig.step(new ConsumerInput.Seek(GROUP, 11, true, List.of()));
         assertThat(rig.said())
                 .containsExactly(
                         "refused: OffsetOutOfRange[offset=11, firstOffset=0, committedEnd=10]");

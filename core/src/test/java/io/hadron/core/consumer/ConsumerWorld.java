@@ -161,7 +161,7 @@ final class ConsumerWorld {
 
     private void seek(ObjectId group) {
         long to = random.nextLong(end + 3);
-        ConsumerStep step = step(new ConsumerInput.Seek(group, to));
+        ConsumerStep step = step(new ConsumerInput.Seek(group, to, true, List.of()));
         boolean ok = to >= firstOffset && to <= end;
         assertThat(step.effects().contains(new ConsumerEffect.Reply(ConsumerOutcome.DONE)))
                 .isEqualTo(ok);

@@ -33,7 +33,7 @@ class DeliveryTest {
                 }
                 at = to + (random.nextBoolean() ? 0 : 1 + random.nextInt(70));
             }
-            Delivery delivery = new Delivery(seed, 1, 0, ranges);
+            Delivery delivery = new Delivery(seed, 1, 0, ranges, true);
             long end = at + 10;
             for (int i = 0; i < 200; i++) {
                 long low = random.nextLong(end);
@@ -84,7 +84,7 @@ class DeliveryTest {
 
     @Test
     void anOffsetLeavesOnce() {
-        Delivery delivery = new Delivery(1, 1, 0, List.of(new AttemptRange(0, 100, 1)));
+        Delivery delivery = new Delivery(1, 1, 0, List.of(new AttemptRange(0, 100, 1)), true);
         delivery.clear(10, 20);
         assertThatThrownBy(() -> delivery.clear(19, 21)).isInstanceOf(InvariantViolation.class);
         assertThatThrownBy(() -> delivery.clear(99, 101)).isInstanceOf(InvariantViolation.class);
@@ -137,7 +137,9 @@ class DeliveryTest {
         TreeSet<Long> model = new TreeSet<>();
         Random random = new Random(7);
         for (long number = 1; number <= 5_000; number++) {
-            table.add(new Delivery(number, 1, 0, List.of(new AttemptRange(number, number + 1, 1))));
+            table.add(
+                    new Delivery(
+                            number, 1, 0, List.of(new AttemptRange(number, number + 1, 1)), true));
             model.add(number);
             while (model.size() > 40 || (random.nextInt(3) == 0 && !model.isEmpty())) {
                 Long gone =

@@ -39,7 +39,7 @@ class FollowingTest extends ScreeningDriver {
         step(new ConsumerInput.LockMessages(GROUP, 77, out.get(4L), OffsetRanges.single(4)));
         nack(6);
         publish("hI");
-        step(new ConsumerInput.CancelDelayed(GROUP, 9));
+        step(new ConsumerInput.CancelDelayed(GROUP, 9, 0));
 
         assertThat(
                         LongStream.of(1, 2, 3, 4, 6, 7)

@@ -154,7 +154,7 @@ class HeldBackTest extends ScreeningDriver {
         assertThat(step(new ConsumerInput.LogTrimmed(2)).effects())
                 .contains(new ConsumerEffect.Skipped(GROUP, SkipCause.TRIMMED, 2));
         assertThat(push()).containsExactly(2L);
-        step(new ConsumerInput.Seek(GROUP, 3));
+        step(new ConsumerInput.Seek(GROUP, 3, true, List.of()));
         out.clear();
         assertThat(push()).containsExactly(3L);
     }
@@ -241,9 +241,9 @@ class HeldBackTest extends ScreeningDriver {
         publish("AA");
         push();
         publish("AA");
-        step(new ConsumerInput.CancelDelayed(GROUP, 0));
-        step(new ConsumerInput.CancelDelayed(GROUP, 2));
-        assertThat(step(new ConsumerInput.CancelDelayed(GROUP, 0)).effects())
+        step(new ConsumerInput.CancelDelayed(GROUP, 0, 0));
+        step(new ConsumerInput.CancelDelayed(GROUP, 2, 0));
+        assertThat(step(new ConsumerInput.CancelDelayed(GROUP, 0, 0)).effects())
                 .containsExactly(new ConsumerEffect.Reply(new ConsumerOutcome.NotDelayed(0)));
         restart();
         after(LATER);

@@ -78,7 +78,7 @@ class LockingTest {
     }
 
     private OffsetFate fateAfter(Ending ending) {
-        step(new ConsumerInput.EndLocks(TRANSACTION, ending));
+        step(new ConsumerInput.EndLocks(TRANSACTION, ending, false));
         return machine.explain(GROUP, 2);
     }
 
@@ -133,9 +133,9 @@ class LockingTest {
 
     @Test
     void aCommitWithoutLocksIsLoggedBeforeItIsConfirmed() {
-        step(new ConsumerInput.Seek(GROUP, 0));
+        step(new ConsumerInput.Seek(GROUP, 0, true, List.of()));
         assertThat(machine.lockers(GROUP)).isEmpty();
-        assertThat(step(new ConsumerInput.EndLocks(TRANSACTION, Ending.COMMITTED)).entries())
+        assertThat(step(new ConsumerInput.EndLocks(TRANSACTION, Ending.COMMITTED, false)).entries())
                 .hasSize(1);
     }
 

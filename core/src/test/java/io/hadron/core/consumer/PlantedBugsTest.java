@@ -213,7 +213,7 @@ class PlantedBugsTest {
                                 .toList();
                 twice.add(
                         new ConsumerEffect.Deliver(
-                                d.group(), d.member() + 1, d.token(), again, false, false));
+                                d.group(), d.member() + 1, d.token(), again, false, false, false));
             }
         }
         return twice;
@@ -233,6 +233,7 @@ class PlantedBugsTest {
                                                                 new AttemptRange(
                                                                         r.from(), r.to(), 1))
                                                         .toList(),
+                                                false,
                                                 false,
                                                 false)
                                 : e)

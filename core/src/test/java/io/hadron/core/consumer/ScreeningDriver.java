@@ -124,7 +124,8 @@ abstract class ScreeningDriver {
                             .filter(record -> plan.ranges().contains(record.offset()))
                             .toList(),
                     plan.ranges().end(),
-                    false);
+                    false,
+                    OffsetRanges.empty());
         }
         boolean open = undecided.contains((long) first);
         int end = first;
@@ -132,7 +133,7 @@ abstract class ScreeningDriver {
                 && undecided.contains((long) end) == open) {
             end++;
         }
-        return new ScreenedBatches(records.subList(first, end), end, open);
+        return new ScreenedBatches(records.subList(first, end), end, open, OffsetRanges.empty());
     }
 
     void ack(long offset) {

@@ -32,8 +32,8 @@ class SeekingTest {
         log(machine.lead(1, 0, 50_000, NOW));
         var settings = new GroupSettings(10, 3, Backoff.DEFAULT, null, 0, 100, null);
         log(machine.step(new ConsumerInput.GroupConfigured(GROUP, 1, settings, 0), NOW));
-        log(machine.step(new ConsumerInput.CancelDelayed(GROUP, 2), NOW));
-        log(machine.step(new ConsumerInput.CancelDelayed(GROUP, 45_000), NOW));
+        log(machine.step(new ConsumerInput.CancelDelayed(GROUP, 2, 0), NOW));
+        log(machine.step(new ConsumerInput.CancelDelayed(GROUP, 45_000, 0), NOW));
         List<ScreenedRecord> ahead =
                 LongStream.range(0, 20_000)
                         .mapToObj(i -> new ScreenedRecord(2 * i, ScreenedRecord.NO_LANE, DUE))
@@ -43,7 +43,7 @@ class SeekingTest {
         assertThat(machine.report(GROUP).head()).isEqualTo(40_000);
         assertThat(machine.report(GROUP).delayedCount()).isEqualTo(19_999);
 
-        log(machine.step(new ConsumerInput.Seek(GROUP, 6), NOW));
+        log(machine.step(new ConsumerInput.Seek(GROUP, 6, true, List.of()), NOW));
         assertThat(machine.report(GROUP).delayed(0, 10))
                 .extracting(ScreenedRecord::offset)
                 .containsExactly(0L, 4L);

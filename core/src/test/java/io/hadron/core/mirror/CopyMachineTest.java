@@ -29,7 +29,7 @@ class CopyMachineTest {
     @Test
     void lagBeginsAtTheStoredTimeAndGrowsWhileTheSourceIsSilent() {
         open(0, 0);
-        machine.step(new Pushed(1, 0, 4, 4), 100);
+        machine.step(new Pushed(1, 0, 4, 4, 0), 100);
         assertThat(machine.status(200))
                 .isEqualTo(new CopyStatus(CopyState.COPYING, 0, 4, 5_200, 0, ""));
         machine.step(new Stored(1, 4, 0), 300);
@@ -49,7 +49,7 @@ class CopyMachineTest {
     @Test
     void anEmptyDenseSourceIsNoProblemAndTheMirrorHearsOfItOnce() {
         open(0, 0);
-        Pushed empty = new Pushed(1, 0, 0, 0, 0, true);
+        Pushed empty = new Pushed(1, 0, 0, 0, 0, true, "");
 
         assertThat(machine.step(empty, 0)).containsExactly(new CopyEffect.Import(1));
         assertThat(machine.step(empty, 0)).isEmpty();
@@ -60,7 +60,7 @@ class CopyMachineTest {
     void aMirrorThatIsAlwaysBehindShowsItsDistance() {
         open(0, 0);
         for (long now = 1; now <= 20_000; now++) {
-            machine.step(new Pushed(1, now - 1, now, now), now);
+            machine.step(new Pushed(1, now - 1, now, now, 0), now);
             machine.step(new Stored(1, now - 1_000, 0), now);
         }
         assertThat(machine.status(20_000).lagMs()).isBetween(1_000L, 1_100L);
@@ -71,13 +71,14 @@ class CopyMachineTest {
         open(0, 0);
         machine.step(new SourceFailed(1, CopyState.UNREACHABLE, "reset"), 0);
         open(0, 0);
-        assertThat(machine.step(new Pushed(1, 0, 4, 9), 0)).isEmpty();
+        assertThat(machine.step(new Pushed(1, 0, 4, 9, 0), 0)).isEmpty();
         assertThat(machine.step(new Barred(CopyState.UNREACHABLE, "one node is slow"), 0))
                 .isEmpty();
-        assertThat(machine.step(new Pushed(2, 0, 4, 9), 0))
+        assertThat(machine.step(new Pushed(2, 0, 4, 9, 0), 0))
                 .containsExactly(new CopyEffect.Import(2));
         assertThat(machine.step(new Stored(2, 4, 3), 0)).containsExactly(new CopyEffect.Lost(3));
-        assertThat(machine.step(new Pushed(2, 5, 9, 9), 0)).containsExactly(new CopyEffect.Close());
+        assertThat(machine.step(new Pushed(2, 5, 9, 9, 0), 0))
+                .containsExactly(new CopyEffect.Close());
     }
 
     private List<CopyEffect> pushUnproven(long end, long sourceFirst) {
@@ -109,7 +110,7 @@ class CopyMachineTest {
         for (CopyInput input :
                 List.of(
                         new Admitted(),
-                        new Pushed(1, 4, 9, 9),
+                        new Pushed(1, 4, 9, 9, 0),
                         new Barred(CopyState.DIVERGED, "other"),
                         new Found(5, 0))) {
             assertThat(machine.step(input, 60_000)).isEmpty();
@@ -123,7 +124,7 @@ class CopyMachineTest {
         machine.step(new MirrorFailed(open(0, 0), "full"), 0);
         machine.step(new MirrorFailed(open(0, 0), "full"), 0);
         assertThat(machine.step(new Admitted(), 1)).isEmpty();
-        machine.step(new Pushed(open(0, 50), 0, 4, 4), 50);
+        machine.step(new Pushed(open(0, 50), 0, 4, 4, 0), 50);
         assertThat(machine.status(50).problem()).isEqualTo("full");
         machine.step(new Stored(3, 4, 0), 50);
         assertThat(machine.status(50).problem()).isEmpty();
@@ -160,7 +161,7 @@ class CopyMachineTest {
     @Test
     void aWaitForUploadsIsNoOutageAndOnlyForAMirrorFarBehind() {
         open(0, 0);
-        machine.step(new Pushed(1, 0, 4, 9), 0);
+        machine.step(new Pushed(1, 0, 4, 9, 0), 0);
         assertThat(machine.isFarBehind(5_000, 0)).isTrue();
         assertThat(machine.isFarBehind(3_600_000, 60_000)).isFalse();
         assertThat(machine.isFarBehind(3_600_000, 300_000)).isTrue();

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class IntentTableTest {
-    private static final Intent FIRST = new Intent(7, 10, 13);
-    private static final Intent SECOND = new Intent(8, 13, 15);
+    private static final Intent FIRST = new Intent(7, 10, 13, 0);
+    private static final Intent SECOND = new Intent(8, 13, 15, 0);
 
     private final MemoryTable open = new MemoryTable();
     private final MemoryTable dropped = new MemoryTable();

@@ -13,6 +13,7 @@ import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.model.SeenInputPrefix;
 import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -39,7 +40,7 @@ class EventFormatTest {
             0fe8070473746f702a070029070009b817e8070473746f702b07010f00012b07020fd836012b07041100002b
             07061100002c0701052d07022f070102016b026f6b052f73686f7012
             """;
-    private static final InputEvent EVENT = new InputEvent(5, 1, 0, 0, false, 0, 1, -77);
+    private static final InputEvent EVENT = new InputEvent(5, 1, 0, 0, false, 0, 1, -77, null);
     private static final StrayEventReport STRAY =
             new StrayEventReport(StrayEventReport.Kind.KEYLESS, 2, "k", "ok", "/shop", 9);
     private static final EventOfferPosition POSITION = new EventOfferPosition(6, List.of(5L));
@@ -74,7 +75,7 @@ class EventFormatTest {
     @Test
     void aSnapshotKeepsMarksOffersAndStrays() {
         FlowRig rig = new FlowRig("a await=ok", "b after=a await=ok");
-        rig.step(new PipelineInput.Safeguard());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         rig.trigger(1);
         rig.define(10, false, "a await=fine");
         rig.step(new PipelineInput.RangeRead(ID, 1, 9, List.of(), List.of(), 0));

@@ -14,6 +14,7 @@ import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -53,7 +54,7 @@ class FlowRig extends Rig {
     static FlowRig safeguarded(boolean letters, String... stages) {
         FlowRig rig = new FlowRig(stages);
         rig.define(10, letters, stages);
-        rig.step(new PipelineInput.Safeguard());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         rig.trigger(1);
         return rig;
     }

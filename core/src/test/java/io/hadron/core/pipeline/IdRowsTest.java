@@ -7,6 +7,7 @@ import io.hadron.core.pipeline.model.CopyItem;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.rows.RowBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,13 +30,13 @@ class IdRowsTest {
         RowRig rig = new RowRig(budget, "a await=ok");
         rig.unique = true;
         rig.define(10, false, "a await=ok");
-        rig.step(new PipelineInput.Safeguard());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         return rig;
     }
 
     private static RowRig atLevel16(RowBudget budget) {
         RowRig rig = atLevel15(budget);
-        rig.step(new PipelineInput.BeginRows());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
         return rig;
     }
 
@@ -46,7 +47,7 @@ class IdRowsTest {
     /** Tells whether the order starts an instance. That ends at once, so only its id is left. */
     private static boolean starts(FlowRig rig, long order) {
         long offset = rig.view().head();
-        var event = new InputEvent(offset, 1, 0, 0, false, 4, 7, id(order));
+        var event = new InputEvent(offset, 1, 0, 0, false, 4, 7, id(order), null);
         rig.step(
                 new PipelineInput.RangeRead(
                         Rig.ID, offset, offset + 1, List.of(event), List.of(Rig.bytes("root")), 0));
@@ -124,7 +125,7 @@ class IdRowsTest {
         fill(rig, 0, MANY);
         rig.checkpoint();
         assertThat(rig.disk.keys()).isEmpty();
-        rig.step(new PipelineInput.BeginRows());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
         while (rig.machine.wantsCheckpoint()) {
             assertThat(rig.machine.view().isCrowded()).isFalse();
             int before = rig.disk.keys().size();

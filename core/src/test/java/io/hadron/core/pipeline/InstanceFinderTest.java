@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.view.InstanceFinder;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -18,7 +19,7 @@ class InstanceFinderTest {
             play.rig = rig;
             play.beginSafeguarded();
             for (int step = 0; step < 300; step++) {
-                rig.step(new PipelineInput.BeginRows());
+                rig.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
                 play.act();
                 rig.advance();
                 for (InstanceView instance : rig.view().instances(0, false).toList()) {

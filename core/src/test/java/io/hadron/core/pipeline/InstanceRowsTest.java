@@ -8,8 +8,9 @@ import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.model.PipelineRules;
+import io.hadron.core.pipeline.state.InstanceOffsets;
 import io.hadron.core.pipeline.state.PipelineSnapshotWriter;
-import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.rows.DamagedRowException;
 import io.hadron.core.rows.RowBudget;
 import java.util.ArrayList;
@@ -74,12 +75,12 @@ class InstanceRowsTest {
     @Test
     void anOldSnapshotMovesToRowsInStepsOnceTheLevelHasRisen() {
         RowRig rig = new RowRig(new RowBudget(0, 10_000, 300_000), FLOW);
-        rig.step(new PipelineInput.Safeguard());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         LongStream.rangeClosed(1, MANY).forEach(rig::start);
         rig.checkpoint();
         assertThat(rig.stored).startsWith(PipelineSnapshotWriter.SAFEGUARDED);
         assertThat(rig.disk.keys()).isEmpty();
-        rig.step(new PipelineInput.BeginRows());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
         while (rig.machine.wantsCheckpoint()) {
             assertThat(rig.machine.view().isCrowded()).isFalse();
             int before = rig.view().rows();
@@ -183,7 +184,7 @@ class InstanceRowsTest {
         for (int i = 0; i < count; i++) {
             rig.trigger(1);
         }
-        rig.step(new PipelineInput.BeginRows());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
         for (int steps = 0; rig.machine.wantsCheckpoint(); steps++) {
             assertThat(steps).isLessThan(10);
             rig.checkpoint();
@@ -226,7 +227,7 @@ class InstanceRowsTest {
                 rig.checkpoint();
             }
         }
-        assertThat(rig.view().instancesDownFrom(Long.MAX_VALUE, false).map(InstanceView::offset))
+        assertThat(new InstanceOffsets(rig.view().pipeline.instances, false).down(Long.MAX_VALUE))
                 .isEqualTo(offsets.reversed());
     }
 

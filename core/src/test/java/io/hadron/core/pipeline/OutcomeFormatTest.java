@@ -83,7 +83,7 @@ class OutcomeFormatTest {
     }
 
     private static void trigger(FlowRig rig, long offset) {
-        var event = new InputEvent(offset, 1, 0, 0, false, 4, offset + 1, 77);
+        var event = new InputEvent(offset, 1, 0, 0, false, 4, offset + 1, 77, null);
         rig.step(
                 new PipelineInput.RangeRead(
                         Rig.ID, offset, offset + 1, List.of(event), List.of(Rig.bytes("root")), 0));

@@ -11,6 +11,7 @@ import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -64,7 +65,8 @@ class PipelineFormatTest {
         rig.step(new PipelineInput.RangeUndecided(Rig.ID, 5, 8));
         rig.now = 1_200;
         rig.step(new PipelineInput.TimePassed(0));
-        List<AssignedTask> tasks = Rig.tasks(rig.step(new PipelineInput.OfferTasks(10)));
+        List<AssignedTask> tasks =
+                Rig.tasks(rig.step(new PipelineInput.OfferTasks(10, ListHeapBudget.ANY)));
         rig.complete(tasks.get(0));
         rig.step(new PipelineInput.BatchPlaced(Rig.TARGET, OptionalLong.of(40)));
         rig.fail(tasks.get(1), new RetryChoice.AfterBackOff());

@@ -61,7 +61,7 @@ class PipelineInvariantsTest {
 
     @Test
     void starts() {
-        InputEvent event = new InputEvent(4, 0, 0, 0, false, 0);
+        InputEvent event = new InputEvent(4, 0, 0, 0, false, 0, 0);
         stops("an empty range", new Started(Rig.ID, 0, 4, 4, Reading.READ, List.of()));
         stops("not undecided", new Started(Rig.ID, 0, 5, 6, Reading.READ, List.of()));
         stops("not undecided", new Started(Rig.ID, 0, 2, 5, Reading.READ, List.of()));

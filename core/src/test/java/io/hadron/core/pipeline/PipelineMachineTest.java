@@ -12,6 +12,7 @@ import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.OutputLane;
 import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.core.pipeline.view.InstanceView;
@@ -152,7 +153,7 @@ class PipelineMachineTest {
 
     @Test
     void aDelayedEventJoinsTheLineOfItsKeyWhenItIsDue() {
-        rig.step(new PipelineInput.Upgrade());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.DELAYS));
         rig.start(5, 0, rig.now + 500, false);
         rig.start(5, 0, rig.now - 500, false);
         rig.start(5);
@@ -176,7 +177,7 @@ class PipelineMachineTest {
         assertThat(rig.phases())
                 .containsExactly(
                         InstancePhase.DELAYED, InstancePhase.BEHIND_KEY, InstancePhase.BEHIND_KEY);
-        rig.step(new PipelineInput.Upgrade());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.DELAYS));
         assertThat(rig.phases())
                 .containsExactly(
                         InstancePhase.DELAYED, InstancePhase.DELAYED, InstancePhase.RUNNING);

@@ -73,7 +73,7 @@ final class PipelineModel {
         switch (input) {
             case PipelineInput.Define in -> change(() -> pipeline.spec = in.info().spec());
             case PipelineInput.Remove _ -> pipeline.instances.clear();
-            case PipelineInput.Upgrade _ -> {
+            case PipelineInput.RaiseRules _ -> {
                 if (!pipeline.upgraded) {
                     change(() -> pipeline.upgrade(driverMs));
                 }

@@ -69,7 +69,9 @@ class PipelineModelTest {
                 decided(
                         "a worker gets a task too many",
                         WorkerJoined.class,
-                        in -> new WorkerJoined(Rig.ID, in.stage(), in.name(), in.window() + 1)),
+                        in ->
+                                new WorkerJoined(
+                                        Rig.ID, in.stage(), in.name(), in.window() + 1, false)),
                 decided(
                         "a worker that is gone keeps its tasks",
                         WorkerLeft.class,

@@ -13,7 +13,9 @@ import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -96,7 +98,7 @@ final class PipelineWorld {
             case 2 ->
                     rig.step(
                             oneIn(2)
-                                    ? new PipelineInput.Upgrade()
+                                    ? new PipelineInput.RaiseRules(PipelineRules.DELAYS)
                                     : new PipelineInput.ShortenHistory(Rig.ID, 1));
             case 3, 4 -> rig.step(new PipelineInput.SetPaused(Rig.ID, oneIn(4)));
             case 5 -> crash();
@@ -125,7 +127,9 @@ final class PipelineWorld {
     }
 
     private void join(String stage) {
-        if (rig.step(new PipelineInput.WorkerJoined(Rig.ID, stage, "w" + random.nextInt(3), 3))
+        if (rig.step(
+                                new PipelineInput.WorkerJoined(
+                                        Rig.ID, stage, "w" + random.nextInt(3), 3, false))
                         .outcome()
                 instanceof PipelineOutcome.Joined(ConnectedWorker worker)) {
             workers.add(worker);
@@ -138,7 +142,7 @@ final class PipelineWorld {
                     oneIn(3)
                             ? limit(pick(workers))
                             : new PipelineInput.WorkerLeft(
-                                    workers.remove(random.nextInt(workers.size()))));
+                                    workers.remove(random.nextInt(workers.size())), false));
         }
     }
 
@@ -163,7 +167,8 @@ final class PipelineWorld {
                                 hops,
                                 dueMs,
                                 oneIn(40),
-                                bytes.getLast().remaining()));
+                                bytes.getLast().remaining(),
+                                0));
             }
         }
         rig.step(
@@ -184,7 +189,8 @@ final class PipelineWorld {
     }
 
     private void offer() {
-        PipelineStep step = rig.step(new PipelineInput.OfferTasks(oneIn(4) ? 1 : 100));
+        PipelineStep step =
+                rig.step(new PipelineInput.OfferTasks(oneIn(4) ? 1 : 100, ListHeapBudget.ANY));
         rig.seal();
         for (AssignedTask task : Rig.tasks(step)) {
             List<String> expected =
@@ -260,7 +266,7 @@ final class PipelineWorld {
     private void finishAll() {
         rig.step(new PipelineInput.SetPaused(Rig.ID, false));
         rig.define(50, Ordering.NONE, 0, false, DIAMOND);
-        workers.forEach(worker -> rig.step(new PipelineInput.WorkerLeft(worker)));
+        workers.forEach(worker -> rig.step(new PipelineInput.WorkerLeft(worker, false)));
         STAGES.forEach(this::join);
         for (int round = 0; round < 1_000 && rig.view().counts().open() > 0; round++) {
             rig.now += 1_000;

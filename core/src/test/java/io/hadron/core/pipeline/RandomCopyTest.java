@@ -3,6 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.PipelineRules;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
@@ -66,7 +67,7 @@ class RandomCopyTest {
         private void step() {
             for (Rig side : List.of(play.rig, standby.rig)) {
                 if (side instanceof RowRig rows && random.nextBoolean()) {
-                    rows.step(new PipelineInput.BeginRows());
+                    rows.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
                     rows.advance();
                 }
             }

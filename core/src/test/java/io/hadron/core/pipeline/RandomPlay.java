@@ -17,6 +17,7 @@ import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.InstanceView;
@@ -90,12 +91,12 @@ final class RandomPlay {
 
     void run() {
         int rise = oneIn(2) ? 0 : random.nextInt(200);
-        rig.step(new PipelineInput.Upgrade());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.DELAYS));
         rig.step(revisions.next(rise == 0));
         rig.seal();
         for (int step = 0; step < 600; step++) {
             if (step >= rise) {
-                rig.step(new PipelineInput.Safeguard());
+                rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
             }
             act();
             if (oneIn(60)) {
@@ -108,7 +109,7 @@ final class RandomPlay {
 
     void beginSafeguarded() {
         identifies = true;
-        rig.step(new PipelineInput.Safeguard());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         rig.step(revisions.next(true));
         rig.seal();
     }
@@ -178,7 +179,8 @@ final class RandomPlay {
                 false,
                 4,
                 key,
-                random.nextInt(30));
+                random.nextInt(30),
+                null);
     }
 
     private void trigger() {
@@ -221,7 +223,7 @@ final class RandomPlay {
     }
 
     private boolean join(String stage) {
-        if (rig.step(new PipelineInput.WorkerJoined(ID, stage, "w", 3)).outcome()
+        if (rig.step(new PipelineInput.WorkerJoined(ID, stage, "w", 3, false)).outcome()
                 instanceof PipelineOutcome.Joined(ConnectedWorker worker)) {
             if (oneIn(3)) {
                 rig.step(new PipelineInput.WorkerDemands(worker, 2));
@@ -419,7 +421,7 @@ final class RandomPlay {
     /** Working handlers, events and retries must be enough to end all instances. */
     private void finish() {
         rig.step(new PipelineInput.SetPaused(ID, false));
-        workers.forEach(worker -> rig.step(new PipelineInput.WorkerLeft(worker)));
+        workers.forEach(worker -> rig.step(new PipelineInput.WorkerLeft(worker, false)));
         for (int round = 0; round < 500 && rig.view().counts().open() > 0; round++) {
             jobs.clear();
             pass(Rig.TIMEOUT_MS);

@@ -3,7 +3,8 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.model.PipelineRules;
+import io.hadron.core.pipeline.state.InstanceOffsets;
 import io.hadron.core.pipeline.view.PayloadMove;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.rows.RowBudget;
@@ -43,7 +44,7 @@ class RandomRowsTest {
             boolean moves = random.nextInt(50) == 0;
             for (RandomPlay play : plays) {
                 if (step >= rise) {
-                    play.rig.step(new PipelineInput.BeginRows());
+                    play.rig.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
                 }
                 play.act();
                 if (moves) {
@@ -106,7 +107,10 @@ class RandomRowsTest {
                         .map(left -> left.getKey().stages() + " " + left.getValue())
                         .sorted()
                         .toList(),
-                view.instancesDownFrom(Long.MAX_VALUE, true).map(InstanceView::offset).toList(),
+                new InstanceOffsets(view.pipeline.instances, true)
+                        .down(Long.MAX_VALUE)
+                        .boxed()
+                        .toList(),
                 view.instances(0, false)
                         .map(each ->
                                 List.of(each.offset(), each.phase(), each.behind(), each.notes()))

@@ -91,7 +91,7 @@ class ResumedTaskTest {
     void anAttemptThatOverranItsTimeStaysOver() {
         AssignedTask task = rig.task("ship");
         rig.take(task);
-        rig.step(new PipelineInput.WorkerLeft(task.worker()));
+        rig.step(new PipelineInput.WorkerLeft(task.worker(), false));
         rig.expect(0, "RUNNING: RUNNING PENDING");
         rig.tick(Rig.TIMEOUT_MS);
         assertThat(rig.resume(rig.join("ship", 0), task, Purpose.RESULT))
@@ -116,7 +116,7 @@ class ResumedTaskTest {
         rig.lose("ship", 2);
         AssignedTask task = rig.pushed("ship");
         rig.take(task);
-        rig.step(new PipelineInput.WorkerLeft(task.worker()));
+        rig.step(new PipelineInput.WorkerLeft(task.worker(), false));
         rig.tick(PipelineLimits.RESUME_MS);
         rig.expect(0, "RUNNING: FAILED READY");
     }

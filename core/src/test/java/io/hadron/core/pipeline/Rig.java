@@ -27,6 +27,7 @@ import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.InstanceView;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PipelineView;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -143,7 +144,7 @@ class Rig {
     long start(long key, int hops, long dueMs, boolean truncated) {
         long offset = view().head();
         ByteBuffer bytes = bytes("event " + offset);
-        var event = new InputEvent(offset, key, hops, dueMs, truncated, bytes.remaining());
+        var event = new InputEvent(offset, key, hops, dueMs, truncated, bytes.remaining(), 0);
         step(
                 new PipelineInput.RangeRead(
                         ID, offset, offset + 1, List.of(event), List.of(bytes), 0));
@@ -157,7 +158,7 @@ class Rig {
     }
 
     ConnectedWorker join(String stage, int window) {
-        PipelineStep step = step(new PipelineInput.WorkerJoined(ID, stage, "w", window));
+        PipelineStep step = step(new PipelineInput.WorkerJoined(ID, stage, "w", window, false));
         return ((PipelineOutcome.Joined) step.outcome()).worker();
     }
 
@@ -169,7 +170,8 @@ class Rig {
 
     /** Returns the new tasks, whose inputs are in the log. */
     List<AssignedTask> offer() {
-        List<AssignedTask> tasks = tasks(step(new PipelineInput.OfferTasks(100)));
+        List<AssignedTask> tasks =
+                tasks(step(new PipelineInput.OfferTasks(100, ListHeapBudget.ANY)));
         seal();
         return tasks;
     }

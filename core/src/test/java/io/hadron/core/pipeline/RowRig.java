@@ -2,6 +2,7 @@ package io.hadron.core.pipeline;
 
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.rows.MemoryRows;
 import io.hadron.core.rows.RowBudget;
 import io.hadron.core.rows.RowCheckpoint;
@@ -31,7 +32,7 @@ final class RowRig extends FlowRig {
 
     static RowRig begun(String... stages) {
         RowRig rig = new RowRig(NO_HEAP, stages);
-        rig.step(new PipelineInput.BeginRows());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.ROWS));
         return rig;
     }
 

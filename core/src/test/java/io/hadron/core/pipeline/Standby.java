@@ -8,6 +8,7 @@ import io.hadron.core.pipeline.copy.StateExport;
 import io.hadron.core.pipeline.copy.StateImport;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.CopyItem;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineSnapshotReader;
@@ -39,7 +40,7 @@ final class Standby {
     Standby(Rig source, FlowRig rig) {
         this.rig = rig;
         this.source = source;
-        rig.step(new PipelineInput.Safeguard());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         rig.step(new PipelineInput.Follow(Rig.ID));
     }
 

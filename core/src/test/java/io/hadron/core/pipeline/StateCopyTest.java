@@ -12,6 +12,7 @@ import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.model.PipelineRules;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -80,7 +81,7 @@ class StateCopyTest {
     private final Standby standby = new Standby(source);
 
     StateCopyTest() {
-        source.step(new PipelineInput.Safeguard());
+        source.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
     }
 
     private void charge(long key) {

@@ -9,6 +9,7 @@ import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.model.PipelineRules;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -25,13 +26,13 @@ class TaskKeysTest {
     private static Rig cluster() {
         Rig rig = new Rig();
         rig.define(10, Ordering.NONE, 10, true, List.of(Rig.stage("a", List.of(), "x", "y")));
-        rig.step(new PipelineInput.Safeguard());
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         return rig;
     }
 
     private static void start(Rig rig, long origin, @Nullable UUID work) {
         long at = rig.view().head();
-        var event = new InputEvent(at, 0, 0, 0, false, 1).with(new EventIdentity(origin, work));
+        var event = new InputEvent(at, 0, 0, 0, false, 1, 0).with(new EventIdentity(origin, work));
         rig.step(
                 new PipelineInput.RangeRead(
                         Rig.ID, at, at + 1, List.of(event), List.of(Rig.bytes("e")), 0));
@@ -141,7 +142,7 @@ class TaskKeysTest {
 
     @Test
     void entriesAndIdsKeepTheirStoredForm() {
-        var event = new InputEvent(0, 0, 0, 0, false, 0).with(new EventIdentity(55, WORK));
+        var event = new InputEvent(0, 0, 0, 0, false, 0, 0).with(new EventIdentity(55, WORK));
         List<PipelineEntry> entries =
                 List.of(
                         new PipelineEntry.Started(

@@ -23,7 +23,8 @@ class WorkflowRepairTest {
         assertThat(rig.due("refund")).isEmpty();
         rig.done(items.get(1), 1);
         AssignedTask refund = rig.task("refund");
-        assertThat(refund.detail().cause()).isEqualTo(new WorkflowTaskInputs.Cause("pick", "no"));
+        assertThat(refund.detail().cause())
+                .isEqualTo(new WorkflowTaskInputs.Cause("pick", "no", null));
         assertThat(rig.done(refund)).containsExactly("paid0");
         rig.expect(0, "COMPENSATED: DONE SKIPPED DONE FAILED STOPPED DONE");
         assertThat(rig.give(Order.RERUN, 0, "ship"))

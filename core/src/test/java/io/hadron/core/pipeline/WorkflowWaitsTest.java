@@ -9,6 +9,7 @@ import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.state.PackedInstance;
 import io.hadron.core.pipeline.view.PayloadMove;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,8 @@ class WorkflowWaitsTest {
             rig.send(key, "approved", 0);
         }
         assertThat(rig.view().heldBytes()).isLessThan(admitted * 9 / 8);
-        assertThat(rig.instance(99).stagesLeft().stream()).containsExactly(2, 3, 4, 5);
+        assertThat(PackedInstance.stagesLeft(rig.view().pipeline.instances.require(99)).stream())
+                .containsExactly(2, 3, 4, 5);
         rig.expect(99, "QUEUED: DONE DONE PENDING PENDING PENDING PENDING");
     }
 

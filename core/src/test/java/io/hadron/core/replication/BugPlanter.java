@@ -71,7 +71,9 @@ final class BugPlanter {
                 d.establishedTerm(),
                 established,
                 learners,
-                d.kind());
+                d.kind(),
+                CommittedPrefix.NONE,
+                ReplicaSet.NONE);
     }
 
     static PeerMessage header(

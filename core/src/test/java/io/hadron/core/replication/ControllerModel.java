@@ -41,7 +41,9 @@ final class ControllerModel {
                 establishedTerm,
                 established,
                 new ReplicaSet(List.copyOf(learners)),
-                kind(term));
+                kind(term),
+                CommittedPrefix.NONE,
+                ReplicaSet.NONE);
     }
 
     TermKind kind(long ofTerm) {

@@ -175,7 +175,8 @@ class FollowerTest {
         assertThat(machine.step(says(B, new CopyRequest(4, 2, 12))))
                 .containsExactly(new ReadEntries(B, 4, 2, 5, true));
         assertThat(Replicas.read(machine, B, 4, 2, 5))
-                .containsExactly(new SendEntries(B, new CopiedEntries(4, 1, 1, 2, 5)));
+                .containsExactly(
+                        new SendEntries(B, new CopiedEntries(4, 1, 1, 2, 5, TermKind.BATCH)));
         assertThat(machine.step(says(B, new CopyRequest(4, 12, 15))))
                 .containsExactly(send(B, new Report(4, 1, terms(1, 0, 3, 5), 0, 12, 0)));
     }

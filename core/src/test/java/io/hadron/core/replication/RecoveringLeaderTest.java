@@ -119,14 +119,15 @@ class RecoveringLeaderTest {
         var machine = collecting(ReplicaSet.NONE);
         assertThat(machine.step(report(C, 5, 2, terms(1, 0, 4, 7), 11)))
                 .containsExactly(send(C, new CopyRequest(5, 6, 11)));
-        assertThat(machine.step(says(C, new CopiedEntries(5, 1, 1, 6, 7))))
+        assertThat(machine.step(says(C, new CopiedEntries(5, 1, 1, 6, 7, TermKind.BATCH))))
                 .containsExactly(
                         new Truncate(6, OLD),
                         new AppendEntries(1, 6, 7, null),
                         send(C, new CopyRequest(5, 7, 11)));
-        assertThat(machine.step(says(C, new CopiedEntries(5, 1, 1, 6, 7)))).isEmpty();
+        assertThat(machine.step(says(C, new CopiedEntries(5, 1, 1, 6, 7, TermKind.BATCH))))
+                .isEmpty();
         assertThat(machine.step(new Truncated(6))).isEmpty();
-        assertThat(machine.step(says(C, new CopiedEntries(5, 1, 4, 7, 11))))
+        assertThat(machine.step(says(C, new CopiedEntries(5, 1, 4, 7, 11, TermKind.BATCH))))
                 .containsExactly(
                         new AppendEntries(4, 7, 11, terms(1, 0, 4, 7)),
                         new AppendTermStart(5, 11, terms(1, 0, 4, 7, 5, 11)),
@@ -182,7 +183,7 @@ class RecoveringLeaderTest {
                 .as("late")
                 .isEmpty();
         assertThat(machine.lowMark()).isEqualTo(22);
-        assertThat(machine.step(says(C, new CopiedEntries(5, 4, 4, 22, 30))))
+        assertThat(machine.step(says(C, new CopiedEntries(5, 4, 4, 22, 30, TermKind.BATCH))))
                 .containsExactly(
                         new AppendEntries(4, 22, 30, null),
                         new AppendTermStart(5, 30, terms(4, 20, 5, 30)),

@@ -53,7 +53,17 @@ class TermMarkTest {
     /** A has marked term 3 behind five entries of term 1, and has sent the mark to B. */
     private static ReplicationMachine starting(ReplicaSet learners) {
         var machine = new ReplicationMachine(A, new ReplicaState(1, marks(1, 0), 0, 5, 0));
-        machine.step(new Designated(3, A, ABC, 1, ABC, learners, TermKind.MIRROR_MARK));
+        machine.step(
+                new Designated(
+                        3,
+                        A,
+                        ABC,
+                        1,
+                        ABC,
+                        learners,
+                        TermKind.MIRROR_MARK,
+                        CommittedPrefix.NONE,
+                        ReplicaSet.NONE));
         machine.step(new FencePersisted(3));
         assertThat(machine.step(report(B, 3, 1, marks(1, 0), 5)))
                 .containsExactly(new MarkTerm(3, marks(1, 0, 3, 5)), send(B, mark(1)));
@@ -124,7 +134,9 @@ class TermMarkTest {
                             term - 1,
                             alone,
                             ReplicaSet.NONE,
-                            TermKind.MIRROR_MARK));
+                            TermKind.MIRROR_MARK,
+                            CommittedPrefix.NONE,
+                            ReplicaSet.NONE));
             machine.step(new FencePersisted(term));
             machine.step(new MarkPersisted(term));
             assertThat(machine.step(new EstablishedAccepted(term)))

@@ -50,7 +50,13 @@ final class KafkaFeed implements SourceLook.Feed, KafkaCursor.Listener {
         }
         copy.tell(
                 new CopyInput.Pushed(
-                        attempt, step.offset(), step.next(), step.logEnd(), step.logStart(), true),
+                        attempt,
+                        step.offset(),
+                        step.next(),
+                        step.logEnd(),
+                        step.logStart(),
+                        true,
+                        ""),
                 new SourceBatches(
                         step.batches(), step.lineage(), step.logStart(), step.logStart(), done));
     }

@@ -244,7 +244,7 @@ class TieredReadersTest {
                 DeadLetterOperations.redrive(
                         cluster,
                         owner,
-                        new RedriveOrder(null, 10, List.of(), null, ""),
+                        new RedriveOrder(null, 10, List.of(), null, "", false),
                         Allowance.unlimited());
                 expect(member, "bad");
             }

@@ -167,6 +167,7 @@ final class LocalNode implements AutoCloseable {
                                 1,
                                 store.identity().incarnation(),
                                 true,
+                                false,
                                 now));
         Invariant.check(
                 started instanceof MetadataOutcome.NodeAccepted,

@@ -20,15 +20,6 @@ public record RedriveOrder(
         @Nullable String reason,
         String cursor,
         boolean allGroups) {
-    /** Creates an order whose letters reach only the group or pipeline that has failed. */
-    public RedriveOrder(
-            @Nullable String target,
-            long count,
-            List<Letter> letters,
-            @Nullable String reason,
-            String cursor) {
-        this(target, count, letters, reason, cursor, false);
-    }
 
     public RedriveOrder {
         letters = List.copyOf(letters);

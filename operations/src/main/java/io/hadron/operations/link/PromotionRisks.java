@@ -53,7 +53,10 @@ final class PromotionRisks {
                                 ends.get(partition),
                                 first.lagMs(),
                                 0,
-                                "the mirror lacks this partition"));
+                                "the mirror lacks this partition",
+                                0,
+                                List.of(),
+                                List.of()));
             }
         }
     }

@@ -24,17 +24,6 @@ public record NewStream(
         @Nullable Duration localTime,
         @Nullable DataSize localSize) {
 
-    /** A stream without a tier. */
-    public NewStream(
-            ObjectRef ref,
-            @Nullable Integer partitions,
-            @Nullable Integer replicas,
-            @Nullable Duration retention,
-            Dedupe.@Nullable IdKind ids,
-            boolean compact) {
-        this(ref, partitions, replicas, retention, ids, compact, null, null);
-    }
-
     /** Returns the stream's document as YAML. */
     public String document() {
         String document =

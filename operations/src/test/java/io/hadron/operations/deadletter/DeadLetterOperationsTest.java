@@ -38,7 +38,7 @@ class DeadLetterOperationsTest {
                         DeadLetterOperations.redrive(
                                         call,
                                         owner,
-                                        new RedriveOrder(null, 10, List.of(), null, ""),
+                                        new RedriveOrder(null, 10, List.of(), null, "", false),
                                         Allowance.unlimited())
                                 .json()
                                 .redriven())
@@ -47,7 +47,7 @@ class DeadLetterOperationsTest {
                         DeadLetterOperations.redrive(
                                         call,
                                         owner,
-                                        new RedriveOrder(null, 10, List.of(), null, ""),
+                                        new RedriveOrder(null, 10, List.of(), null, "", false),
                                         Allowance.unlimited())
                                 .json()
                                 .redriven())
@@ -61,7 +61,7 @@ class DeadLetterOperationsTest {
                 DeadLetterOperations.redrive(
                         call,
                         owner,
-                        new RedriveOrder("default/gone", 10, List.of(), null, ""),
+                        new RedriveOrder("default/gone", 10, List.of(), null, "", false),
                         Allowance.unlimited());
         assertThat(report.shortfall()).isEqualTo(FailureKind.FAILED);
         assertThat(call.said())

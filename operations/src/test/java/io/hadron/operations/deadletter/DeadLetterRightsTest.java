@@ -87,7 +87,7 @@ class DeadLetterRightsTest {
         DeadLetterOperations.redrive(
                 call,
                 LetterOwner.find(call, LocalCall.NAMES, "billing"),
-                new RedriveOrder(null, 10, List.of(), null, ""),
+                new RedriveOrder(null, 10, List.of(), null, "", false),
                 Allowance.unlimited());
     }
 

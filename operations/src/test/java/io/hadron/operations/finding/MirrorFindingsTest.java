@@ -10,7 +10,19 @@ class MirrorFindingsTest {
     private static MirrorRow row(
             String stream, String state, long end, long lagMs, long lost, String problem) {
         return new MirrorRow(
-                "shop/" + stream, 0, "eu", "shop/orders", state, end, -1, lagMs, lost, problem);
+                "shop/" + stream,
+                0,
+                "eu",
+                "shop/orders",
+                state,
+                end,
+                -1,
+                lagMs,
+                lost,
+                problem,
+                0,
+                List.of(),
+                List.of());
     }
 
     @Test

@@ -12,7 +12,8 @@ class PromotionRisksTest {
         return new PromotionRisks(
                 List.of(
                         new MirrorRow(
-                                "a/s", 0, "eu", "b/s", "copying", end, sourceEnd, 0, 0, problem)));
+                                "a/s", 0, "eu", "b/s", "copying", end, sourceEnd, 0, 0, problem, 0,
+                                List.of(), List.of())));
     }
 
     private static String loss(PromotionRisks risks) {

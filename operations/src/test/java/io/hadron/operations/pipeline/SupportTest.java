@@ -94,7 +94,7 @@ class SupportTest {
         return DeadLetterOperations.redrive(
                         call,
                         LetterOwner.find(call, LocalCall.NAMES, "p"),
-                        new RedriveOrder(target, 10, List.of(), null, ""),
+                        new RedriveOrder(target, 10, List.of(), null, "", false),
                         new Allowance(
                                 Deadline.after(call.timeout()), Allowance.unlimited().memory()))
                 .json();

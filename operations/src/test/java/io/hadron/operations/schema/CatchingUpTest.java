@@ -10,7 +10,19 @@ class CatchingUpTest {
     private static List<MirrorRow> rows(String state, long end, long sourceEnd) {
         return List.of(
                 new MirrorRow(
-                        "shop/orders", 0, "eu", "shop/orders", state, end, sourceEnd, 0, 0, ""));
+                        "shop/orders",
+                        0,
+                        "eu",
+                        "shop/orders",
+                        state,
+                        end,
+                        sourceEnd,
+                        0,
+                        0,
+                        "",
+                        0,
+                        List.of(),
+                        List.of()));
     }
 
     @Test

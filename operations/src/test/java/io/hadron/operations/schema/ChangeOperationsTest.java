@@ -42,7 +42,8 @@ class ChangeOperationsTest {
 
     @Test
     void anExistingStreamIsNotChanged() {
-        NewStream wider = new NewStream(NAMES.ref("Stream", ORDERS), 2, null, null, null, false);
+        NewStream wider =
+                new NewStream(NAMES.ref("Stream", ORDERS), 2, null, null, null, false, null, null);
         var failure =
                 catchThrowableOfType(
                         OperationFailure.class,

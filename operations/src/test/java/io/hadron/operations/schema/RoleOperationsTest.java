@@ -114,7 +114,9 @@ class RoleOperationsTest {
 
     @Test
     void streamCreateKeepsTheQuota() {
-        var stream = new NewStream(NAMES.ref("Stream", "shop/more"), 1, null, null, null, false);
+        var stream =
+                new NewStream(
+                        NAMES.ref("Stream", "shop/more"), 1, null, null, null, false, null, null);
         assertThatThrownBy(() -> ChangeOperations.createStream(CALL, stream, false))
                 .hasMessageContaining("its quota is 2");
     }

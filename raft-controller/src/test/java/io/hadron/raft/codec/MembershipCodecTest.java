@@ -44,6 +44,7 @@ import io.hadron.proto.wire.CrcUuid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ class MembershipCodecTest {
                 List.of(
                         new MetadataCommand.RegisterNode(id, id, PROFILE, 5),
                         new NodeStarted(id, new NodeId(3), PROFILE, id, 1L << 40, 7, 5),
-                        new NodeStarted(id, new NodeId(3), PROFILE, id, 8, 7, true, 5),
+                        new NodeStarted(id, new NodeId(3), PROFILE, id, 8, 7, true, false, 5),
                         new MetadataCommand.NodesLost(
                                 List.of(new LostNode(new NodeId(3), 1L << 40)),
                                 List.of(new NewLeader(GROUP, 1L << 50, new NodeId(2)))),
@@ -166,7 +167,12 @@ class MembershipCodecTest {
                         List.of(new NodeId(1), new NodeId(2)),
                         List.of(new NodeId(9), new NodeId(11)),
                         List.of(new NodeId(11)),
-                        List.of(new NodeId(5)));
+                        List.of(new NodeId(5)),
+                        List.of(),
+                        null,
+                        0,
+                        null,
+                        List.of());
         List<StateEntry> entries = new ArrayList<>();
         entries.add(new StateEntry.ControlGroupEntry(group));
         entries.add(new StateEntry.NodeEntry(node()));
@@ -203,7 +209,8 @@ class MembershipCodecTest {
                                         1,
                                         0,
                                         NodeState.UP,
-                                        NodeMode.ACTIVE)));
+                                        NodeMode.ACTIVE,
+                                        Collections.emptySortedMap())));
         CrcControlGroup group =
                 CrcControlGroup.newBuilder()
                         .setId(5)

@@ -80,7 +80,8 @@ class MirrorCodecTest {
         List<MirrorCommand.Note> notes =
                 new ArrayList<>(
                         List.of(
-                                new MirrorCommand.Pinned(ID, 1, PIN, 2, new DataSize(9), "o"),
+                                new MirrorCommand.Pinned(
+                                        ID, 1, PIN, 2, new DataSize(9), "o", false),
                                 new MirrorCommand.Lost(ID, 1, 1, 7),
                                 new MirrorCommand.Held(ID, 1, 1, 8),
                                 new MirrorCommand.Unproven(ID, 1, 1, 9)));

@@ -17,6 +17,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.ScheduleLineage;
 import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import java.nio.ByteBuffer;
@@ -28,7 +29,7 @@ class ScheduleCodecTest {
     private static final QualifiedName NAME = QualifiedName.of("n", "s");
     private static final ScheduleSpec SPEC =
             new ScheduleSpec(
-                    new Cron("0 1 2 3 4", 1, 2, 4, 8, 16), "UTC", new ObjectName("o"), "t");
+                    new Cron("0 1 2 3 4", 1, 2, 4, 8, 16), "UTC", new ObjectName("o"), "t", false);
     private static final MetadataCommand APPLY =
             new MetadataCommand.ApplyChangeSet(
                     ChangeSet.apply(
@@ -56,7 +57,13 @@ class ScheduleCodecTest {
         StateEntry entry =
                 new StateEntry.ObjectEntry(
                         new ScheduleInfo(
-                                meta, NAME, new ObjectId(2), 7, SPEC, List.of(SPEC.since(5))));
+                                meta,
+                                NAME,
+                                new ObjectId(2),
+                                7,
+                                SPEC,
+                                List.of(SPEC.since(5)),
+                                ScheduleLineage.NONE));
         byte[] bytes = EntryCodec.encode(entry);
         assertThat(EntryCodec.decode(bytes)).isEqualTo(entry);
         assertThat(HexFormat.of().formatHex(bytes))
@@ -97,7 +104,8 @@ class ScheduleCodecTest {
                                         new ObjectId(2),
                                         7,
                                         SPEC,
-                                        List.of(SPEC.since(5)))
+                                        List.of(SPEC.since(5)),
+                                        ScheduleLineage.NONE)
                                 .withPaused(true, 9));
         assertThat(EntryCodec.decode(EntryCodec.encode(entry))).isEqualTo(entry);
     }

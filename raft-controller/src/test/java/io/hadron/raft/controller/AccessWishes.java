@@ -25,6 +25,7 @@ import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.PasswordHash;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.SessionOwner;
 import io.hadron.core.model.TokenHash;
@@ -87,7 +88,7 @@ public final class AccessWishes {
                         "b",
                         new DesiredObject("r", Labels.NONE, role, Origin.NONE),
                         new DesiredObject("i", Labels.NONE, issuer, Origin.NONE)),
-                new CreateToken("t", hash(1), roles, "anonymous", 99, 10),
+                new CreateToken("t", hash(1), roles, "anonymous", 99, 10, ScramVerifier.NONE),
                 new ReplaceAdminToken(hash(2), "node", 11),
                 new RevokeToken("c", "admin", 5, 12),
                 new NoteTokenUse(List.of(hash(1)), 13),

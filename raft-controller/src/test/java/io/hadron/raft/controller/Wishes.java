@@ -39,7 +39,7 @@ public final class Wishes {
                         controllerAddress,
                         Collections.emptySortedMap(),
                         NodeVersions.UNKNOWN);
-        return new NodeStarted(CLUSTER, NODE, profile, STORE, session, 1, false, 1_000);
+        return new NodeStarted(CLUSTER, NODE, profile, STORE, session, 1, false, false, 1_000);
     }
 
     public static DesiredObject namespace(String name) {

@@ -9,11 +9,7 @@ public sealed interface HelloAnswer {
      * @param caller the id of the caller's identity
      * @param expiresInMs the time that the credentials have left; 0 = no limit
      */
-    record Accepted(String caller, long expiresInMs, Team team) implements HelloAnswer {
-        public Accepted(String caller, long expiresInMs) {
-            this(caller, expiresInMs, Team.UNLIMITED);
-        }
-    }
+    record Accepted(String caller, long expiresInMs, Team team) implements HelloAnswer {}
 
     record Refused(Failure failure) implements HelloAnswer {}
 }

@@ -79,7 +79,7 @@ public final class Shop {
                 new NodeProfile("localhost:1", "", "", new TreeMap<>(), PeerVersions.of("1"));
         MetadataCommand started =
                 new MetadataCommand.NodeStarted(
-                        new UUID(1, 1), NODE, profile, new UUID(2, 1), 1, 1, true, 1);
+                        new UUID(1, 1), NODE, profile, new UUID(2, 1), 1, 1, true, false, 1);
         return MetadataMachine.apply(raised, 2, started).state();
     }
 

@@ -79,6 +79,11 @@ class StatusAnswersTest {
                         List.of(ONE, TWO),
                         List.of(),
                         List.of(),
+                        List.of(),
+                        List.of(),
+                        null,
+                        0,
+                        null,
                         List.of()));
     }
 

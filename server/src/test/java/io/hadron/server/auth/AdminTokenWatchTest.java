@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.proto.AccessTokens;
 import io.hadron.server.audit.AuditEvent;
@@ -105,7 +106,13 @@ class AdminTokenWatchTest {
     void anExpiredTokenIsNoAdministrator() throws IOException {
         cluster.commit(
                 new AccessCommand.CreateToken(
-                        "ops", FakeCluster.hash("old"), List.of("admin"), "anonymous", 2, 1));
+                        "ops",
+                        FakeCluster.hash("old"),
+                        List.of("admin"),
+                        "anonymous",
+                        2,
+                        1,
+                        ScramVerifier.NONE));
         assertThat(find("old")).isNotNull();
         startedNode().offerFirst(cluster.committed, new NodeId(1));
         assertThat(files.offered()).exists();

@@ -9,6 +9,7 @@ import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.TokenHash;
 import io.hadron.proto.AccessTokens;
 import java.io.IOException;
@@ -51,7 +52,9 @@ final class FakeCluster implements CommandSender {
 
     String token(String name, String role) {
         String token = AccessTokens.draw();
-        commit(new AccessCommand.CreateToken(name, hash(token), List.of(role), "anonymous", 0, 1));
+        commit(
+                new AccessCommand.CreateToken(
+                        name, hash(token), List.of(role), "anonymous", 0, 1, ScramVerifier.NONE));
         return token;
     }
 

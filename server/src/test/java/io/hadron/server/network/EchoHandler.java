@@ -2,6 +2,7 @@ package io.hadron.server.network;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Payload;
+import io.hadron.control.share.Team;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Closed;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EchoHandler implements RequestHandler {
     volatile CompletableFuture<HelloAnswer> answer =
-            CompletableFuture.completedFuture(new HelloAnswer.Accepted("anonymous", 0));
+            CompletableFuture.completedFuture(
+                    new HelloAnswer.Accepted("anonymous", 0, Team.UNLIMITED));
 
     /** Takes batches of any size. */
     static final long LARGE_GROUP = 99;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.hadron.control.session.Failures;
+import io.hadron.control.share.Team;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
@@ -92,7 +93,7 @@ class StartingNodeTest {
 
     private static HelloAnswer judge(Hello hello) {
         return hello.getToken().toStringUtf8().equals("known")
-                ? new HelloAnswer.Accepted("token:known", 0)
+                ? new HelloAnswer.Accepted("token:known", 0, Team.UNLIMITED)
                 : new HelloAnswer.Refused(Failures.of(ErrorCode.UNAUTHORIZED, "unknown"));
     }
 

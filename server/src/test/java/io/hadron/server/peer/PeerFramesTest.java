@@ -8,6 +8,7 @@ import io.hadron.control.session.OutOfBuffersException;
 import io.hadron.control.session.Payload;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.TermIndex;
+import io.hadron.core.replication.TermKind;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.server.network.PooledBuffers;
 import io.netty.buffer.ByteBuf;
@@ -161,7 +162,7 @@ class PeerFramesTest {
     @Test
     void whatThereIsNoMemoryForIsLostAndNothingElse() throws FrameException {
         PooledBuffers small = new PooledBuffers(1, 10_000);
-        PeerMessage message = new PeerMessage.CopiedEntries(3, 1, 1, 0, 5);
+        PeerMessage message = new PeerMessage.CopiedEntries(3, 1, 1, 0, 5, TermKind.BATCH);
         List<Item> sent =
                 List.of(
                         new Item(1, message, ByteString.copyFrom(new byte[100])),

@@ -6,6 +6,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
+import io.hadron.core.replication.TermKind;
 import io.hadron.fixtures.proxy.FaultProxy;
 import io.hadron.fixtures.proxy.LinkKind;
 import io.hadron.fixtures.proxy.Links;
@@ -68,7 +69,13 @@ class PeerNetworkTest {
             send(three, TWO, i, message, size);
         }
         // as large as the largest batch that a node can be told to take
-        expected.add(send(one, TWO, 9, new PeerMessage.CopiedEntries(2, 1, 1, 0, 9), 50 << 20));
+        expected.add(
+                send(
+                        one,
+                        TWO,
+                        9,
+                        new PeerMessage.CopiedEntries(2, 1, 1, 0, 9, TermKind.BATCH),
+                        50 << 20));
 
         await("all messages", () -> two.heard.size() == 6001);
         assertThat(two.heard.stream().filter(heard -> heard.from().equals(ONE)).toList())
@@ -289,7 +296,12 @@ class PeerNetworkTest {
             blockBothWays();
 
             for (int i = 0; i < 1000 && !one.events.contains("down 2"); i++) {
-                send(one, TWO, i, new PeerMessage.CopiedEntries(2, 1, 1, 0, 9), 200_000);
+                send(
+                        one,
+                        TWO,
+                        i,
+                        new PeerMessage.CopiedEntries(2, 1, 1, 0, 9, TermKind.BATCH),
+                        200_000);
             }
             await("reset", () -> one.events.contains("down 2"));
             links.heal();
@@ -302,7 +314,7 @@ class PeerNetworkTest {
     void messagesToNobodyAreGivenBack() throws IOException {
         Watched one = node(1);
         one.begin(1);
-        send(one, TWO, 1, new PeerMessage.CopiedEntries(2, 1, 1, 0, 9), 1000);
+        send(one, TWO, 1, new PeerMessage.CopiedEntries(2, 1, 1, 0, 9, TermKind.BATCH), 1000);
         assertThat(one.buffers.usedBytes()).isZero();
         assertThat(one.network.isUp(TWO)).isFalse();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Payload;
 import io.hadron.core.replication.PeerMessage;
+import io.hadron.core.replication.TermKind;
 import io.hadron.server.config.ConfigLoader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("scaled")
 class PeerTlsTest {
-    private static final PeerMessage ENTRIES = new PeerMessage.CopiedEntries(2, 1, 1, 0, 9);
+    private static final PeerMessage ENTRIES =
+            new PeerMessage.CopiedEntries(2, 1, 1, 0, 9, TermKind.BATCH);
 
     private final long seed = Long.getLong("hadron.fuzz.seed", 1);
     private final Random random = new Random(seed);

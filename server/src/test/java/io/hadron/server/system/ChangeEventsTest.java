@@ -51,6 +51,7 @@ class ChangeEventsTest {
                         2,
                         1,
                         true,
+                        false,
                         1));
         run(new MetadataCommand.RaiseLevel(state.clusterId(), FeatureLevel.NEWEST, 1));
     }

@@ -43,7 +43,8 @@ public final class ImagedStore {
                         Duration.ofMillis(2),
                         usual.memory(),
                         usual.limits(),
-                        usual.space());
+                        usual.space(),
+                        true);
         int large = random.nextInt(8) == 0 ? Integer.MAX_VALUE : LARGE_BYTES;
         long fileBytes = random.nextBoolean() ? 64 << 10 : 128 << 10;
         long deadBytes = random.nextBoolean() ? 0 : 4 * fileBytes;

@@ -53,7 +53,13 @@ class PowerCutImagesTest {
         StorageConfig c = running.config;
         running.config =
                 new StorageConfig(
-                        c.dir(), mode, Duration.ofMinutes(1), c.memory(), c.limits(), c.space());
+                        c.dir(),
+                        mode,
+                        Duration.ofMinutes(1),
+                        c.memory(),
+                        c.limits(),
+                        c.space(),
+                        true);
         running.payloads = new PayloadPolicy(0, 10_000, Fixture.MIB);
         // With a sync for each commit, only one commit is ever unsynced.
         int unsynced = mode == SyncMode.ALWAYS ? 1 : 12;

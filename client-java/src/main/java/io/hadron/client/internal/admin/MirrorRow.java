@@ -26,33 +26,6 @@ public record MirrorRow(
         long unprovenAt,
         List<String> warnings,
         List<FollowerRow> pipelines) {
-    /** A row of a proven copy, without warnings. */
-    public MirrorRow(
-            String stream,
-            int partition,
-            String link,
-            String source,
-            String state,
-            long end,
-            long sourceEnd,
-            long lagMs,
-            long lostOffsets,
-            String problem) {
-        this(
-                stream,
-                partition,
-                link,
-                source,
-                state,
-                end,
-                sourceEnd,
-                lagMs,
-                lostOffsets,
-                problem,
-                0,
-                List.of(),
-                List.of());
-    }
 
     /** Returns -1 if one of the ends is unknown. */
     public long lagRecords() {

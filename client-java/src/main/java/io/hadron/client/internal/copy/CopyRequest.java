@@ -22,15 +22,6 @@ public record CopyRequest(
         boolean passesUndecided,
         boolean wantsIds,
         boolean takesDense) {
-    public CopyRequest(
-            long streamId,
-            int partition,
-            Continuity proof,
-            long from,
-            long until,
-            boolean passesUndecided) {
-        this(streamId, partition, proof, from, until, passesUndecided, false, true);
-    }
 
     /** Only a copy that may hold the formats of feature level 14 asks for ids. */
     public CopyRequest withIds() {
@@ -46,6 +37,7 @@ public record CopyRequest(
 
     /** Asks for all decided batches that the copy lacks. */
     public static CopyRequest following(long streamId, int partition, Continuity proof) {
-        return new CopyRequest(streamId, partition, proof, proof.end(), Long.MAX_VALUE, false);
+        return new CopyRequest(
+                streamId, partition, proof, proof.end(), Long.MAX_VALUE, false, false, true);
     }
 }

@@ -23,6 +23,7 @@ import io.hadron.core.model.NodeState;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,8 @@ final class NodeApplier {
                         1,
                         request.timeMs(),
                         NodeState.DOWN,
-                        NodeMode.ACTIVE));
+                        NodeMode.ACTIVE,
+                        Collections.emptySortedMap()));
         return new MetadataOutcome.NodeRegistered(id, false);
     }
 
@@ -94,7 +96,8 @@ final class NodeApplier {
                         started.incarnation(),
                         started.timeMs(),
                         NodeState.UP,
-                        known == null ? NodeMode.ACTIVE : known.mode());
+                        known == null ? NodeMode.ACTIVE : known.mode(),
+                        Collections.emptySortedMap());
         change(known == null ? now : now.after(known));
         TierApplier.nodeStarted(editor);
         int led =

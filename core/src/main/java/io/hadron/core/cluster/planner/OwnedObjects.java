@@ -21,6 +21,7 @@ import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.Timestamps;
 import io.hadron.core.model.WorkSpec;
 import java.time.Duration;
 import java.util.Arrays;
@@ -109,7 +110,11 @@ public final class OwnedObjects {
                 replicas,
                 Retention.UNLIMITED,
                 large ? StreamSpec.LARGEST_RECORD_SIZE : StreamSpec.DEFAULT_MAX_RECORD_SIZE,
-                ids);
+                ids,
+                null,
+                null,
+                Timestamps.PRODUCER,
+                false);
     }
 
     /** The time for which a source remembers its files. */

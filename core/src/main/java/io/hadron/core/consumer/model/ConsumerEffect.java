@@ -28,16 +28,6 @@ public sealed interface ConsumerEffect {
             boolean early,
             boolean suspect)
             implements ConsumerEffect {
-        /** Creates a delivery of messages that are no suspects. */
-        public Deliver(
-                ObjectId group,
-                long member,
-                DeliveryToken token,
-                List<AttemptRange> ranges,
-                boolean again,
-                boolean early) {
-            this(group, member, token, ranges, again, early, false);
-        }
 
         public Deliver {
             ranges = List.copyOf(ranges);

@@ -141,11 +141,6 @@ public sealed interface ConsumerInput {
         public Seek {
             ahead = List.copyOf(ahead);
         }
-
-        /** A seek that keeps the delayed messages that the group has reached. */
-        public Seek(ObjectId group, long offset) {
-            this(group, offset, true, List.of());
-        }
     }
 
     /**
@@ -184,11 +179,7 @@ public sealed interface ConsumerInput {
      *
      * @param shared whether it had the acks of several messages, on any partitions
      */
-    record EndLocks(long transaction, Ending ending, boolean shared) implements ConsumerInput {
-        public EndLocks(long transaction, Ending ending) {
-            this(transaction, ending, false);
-        }
-    }
+    record EndLocks(long transaction, Ending ending, boolean shared) implements ConsumerInput {}
 
     /** Records of a transaction have become visible, or were dropped. */
     record RecordsDecided(OffsetRanges ranges, boolean visible) implements ConsumerInput {}
@@ -199,11 +190,7 @@ public sealed interface ConsumerInput {
      *
      * @param dueMs the end of the record's delay if that lies in the future, and else 0
      */
-    record CancelDelayed(ObjectId group, long offset, long dueMs) implements ConsumerInput {
-        public CancelDelayed(ObjectId group, long offset) {
-            this(group, offset, 0);
-        }
-    }
+    record CancelDelayed(ObjectId group, long offset, long dueMs) implements ConsumerInput {}
 
     /** The answer to {@link ConsumerEffect.LanesMoved}. */
     record LanesCommitted(ObjectId group, long promotions) implements ConsumerInput {}

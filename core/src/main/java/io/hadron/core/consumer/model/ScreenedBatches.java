@@ -11,9 +11,4 @@ import java.util.List;
  * @param unmatched the records that are not for the group. New ones are not among the others
  */
 public record ScreenedBatches(
-        List<ScreenedRecord> records, long end, boolean undecided, OffsetRanges unmatched) {
-    /** Creates the result for a group that takes all these records. */
-    public ScreenedBatches(List<ScreenedRecord> records, long end, boolean undecided) {
-        this(records, end, undecided, OffsetRanges.empty());
-    }
-}
+        List<ScreenedRecord> records, long end, boolean undecided, OffsetRanges unmatched) {}

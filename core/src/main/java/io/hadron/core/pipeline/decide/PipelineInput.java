@@ -7,6 +7,7 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineProgress;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
@@ -61,11 +62,8 @@ public sealed interface PipelineInput {
     /** Deletes a pipeline with its instances. Its committed outputs still go out. */
     record Remove(ObjectId pipeline) implements PipelineInput {}
 
-    /** Begins the rules of feature level 7, unless they apply already. */
-    record Upgrade() implements PipelineInput {}
-
-    /** Begins the rules of feature level 13, unless they apply already. */
-    record Safeguard() implements PipelineInput {}
+    /** Begins each generation of rules up to this one, unless it applies already. */
+    record RaiseRules(PipelineRules wanted) implements PipelineInput {}
 
     /** A paused pipeline offers no tasks, and has no room for events. */
     record SetPaused(ObjectId pipeline, boolean paused) implements PipelineInput {}
@@ -116,11 +114,7 @@ public sealed interface PipelineInput {
     record EndBackOffs(ObjectId pipeline, long untilMs) implements PipelineInput {}
 
     /** Gives tasks to the workers that have room, about {@code most} at most. */
-    record OfferTasks(int most, ListHeapBudget lists) implements PipelineInput {
-        public OfferTasks(int most) {
-            this(most, ListHeapBudget.ANY);
-        }
-    }
+    record OfferTasks(int most, ListHeapBudget lists) implements PipelineInput {}
 
     /**
      * Adds a worker that holds up to {@code window} tasks. It is refused if the pipeline is
@@ -130,11 +124,7 @@ public sealed interface PipelineInput {
      */
     record WorkerJoined(
             ObjectId pipeline, String stage, String name, int window, boolean buildsKeys)
-            implements PipelineInput {
-        public WorkerJoined(ObjectId pipeline, String stage, String name, int window) {
-            this(pipeline, stage, name, window, false);
-        }
-    }
+            implements PipelineInput {}
 
     /** The worker wants no further tasks. It may still report on the tasks that it holds. */
     record WorkerDraining(ConnectedWorker worker) implements PipelineInput {}
@@ -146,16 +136,12 @@ public sealed interface PipelineInput {
     record WorkerDemands(ConnectedWorker worker, int tasks) implements PipelineInput {}
 
     /**
-     * Removes a worker. Its tasks go to other workers at once. After {@link Safeguard}, last
+     * Removes a worker. Its tasks go to other workers at once. From feature level 13 on, last
      * attempts and pulled tasks wait for a {@link Resume}.
      *
      * @param lost the connection broke
      */
-    record WorkerLeft(ConnectedWorker worker, boolean lost) implements PipelineInput {
-        public WorkerLeft(ConnectedWorker worker) {
-            this(worker, false);
-        }
-    }
+    record WorkerLeft(ConnectedWorker worker, boolean lost) implements PipelineInput {}
 
     /**
      * A worker names an attempt that it began on another channel. It is resumed, applied or stale.
@@ -180,7 +166,7 @@ public sealed interface PipelineInput {
         RETURN
     }
 
-    /** An operator ends a parked task. Only after {@link Safeguard}. */
+    /** An operator ends a parked task. From feature level 13 on. */
     record Resolve(
             ObjectId pipeline,
             long offset,
@@ -242,7 +228,7 @@ public sealed interface PipelineInput {
     /** The oldest batch of a lane is committed in its partition. Its offset may be unknown. */
     record BatchPlaced(TargetPartition target, OptionalLong baseOffset) implements PipelineInput {}
 
-    /** Forgets the oldest ended instances beyond this number. Ignored before {@link Upgrade}. */
+    /** Forgets the oldest ended instances beyond this number. Ignored below feature level 7. */
     record ShortenHistory(ObjectId pipeline, int kept) implements PipelineInput {}
 
     /** Logs the payloads of an instance again, unless they have changed or are gone. */
@@ -297,12 +283,6 @@ public sealed interface PipelineInput {
     /** See {@link PipelineEntry.Identified}. Instances that are gone are ignored. */
     record Identify(PipelineEntry.Identified entry) implements PipelineInput {}
 
-    /** Begins the rules of feature level 16, unless they apply already. */
-    record BeginRows() implements PipelineInput {}
-
-    /** Begins the rules of feature level 19, unless they apply already. */
-    record BeginHandlerRules() implements PipelineInput {}
-
-    /** See {@link PipelineEntry.Paced}. Only after {@link BeginRows}. */
+    /** See {@link PipelineEntry.Paced}. From feature level 16 on. */
     record Pace(ObjectId pipeline, int mostRunning) implements PipelineInput {}
 }

@@ -112,11 +112,7 @@ public final class PipelineLeader {
             case PipelineInput.EndWaits in -> waits.end(in);
             case PipelineInput.RereadDone in ->
                     record.decideLazily(new PipelineEntry.Reread(in.pipeline()));
-            case PipelineInput.Upgrade _ -> intake.raiseRules(PipelineRules.DELAYS, driverMs);
-            case PipelineInput.Safeguard _ -> intake.raiseRules(PipelineRules.OUTCOMES, driverMs);
-            case PipelineInput.BeginRows _ -> intake.raiseRules(PipelineRules.ROWS, driverMs);
-            case PipelineInput.BeginHandlerRules _ ->
-                    intake.raiseRules(PipelineRules.HANDLERS, driverMs);
+            case PipelineInput.RaiseRules in -> intake.raiseRules(in.wanted(), driverMs);
             case PipelineInput.Pace in ->
                     record.decide(new PipelineEntry.Paced(in.pipeline(), in.mostRunning()));
             case PipelineInput.BatchPlaced in ->

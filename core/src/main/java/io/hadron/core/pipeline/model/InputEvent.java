@@ -32,11 +32,6 @@ public record InputEvent(
     public static final int HERE = -1;
 
     public InputEvent(
-            long offset, long keyHash, int hops, long dueMs, boolean truncated, int size) {
-        this(offset, keyHash, hops, dueMs, truncated, size, 0);
-    }
-
-    public InputEvent(
             long offset,
             long keyHash,
             int hops,
@@ -45,18 +40,6 @@ public record InputEvent(
             int size,
             long keyCheck) {
         this(offset, keyHash, hops, dueMs, truncated, size, keyCheck, 0, null);
-    }
-
-    public InputEvent(
-            long offset,
-            long keyHash,
-            int hops,
-            long dueMs,
-            boolean truncated,
-            int size,
-            long keyCheck,
-            long id) {
-        this(offset, keyHash, hops, dueMs, truncated, size, keyCheck, id, null);
     }
 
     /** Returns the event with an identity. */

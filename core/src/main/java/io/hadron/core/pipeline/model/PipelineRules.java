@@ -1,23 +1,43 @@
 package io.hadron.core.pipeline.model;
 
+import io.hadron.core.model.FeatureLevel;
+import java.util.List;
+
 /**
  * The generations of the rules by which entries are decided and applied. An entry of the log begins
  * each generation, so a replay follows the rules that the leader had. They only rise, one at a
  * time.
  */
 public enum PipelineRules {
-    FIRST,
+    FIRST(0),
 
     /** Feature level 7. Begins with {@link PipelineEntry.Upgraded}. */
-    DELAYS,
+    DELAYS(FeatureLevel.PIPELINE_DELAYS),
 
     /** Feature level 13. Begins with {@link PipelineEntry.Safeguarded}. */
-    OUTCOMES,
+    OUTCOMES(FeatureLevel.OUTCOMES),
 
     /** Feature level 16. Begins with {@link PipelineEntry.RowsBegun}. */
-    ROWS,
+    ROWS(FeatureLevel.JOURNAL),
     /** Feature level 19. Begins with {@link PipelineEntry.HandlerRulesBegun}. */
-    HANDLERS;
+    HANDLERS(FeatureLevel.HANDLERS);
+
+    private static final List<PipelineRules> ALL = List.of(values());
+
+    private final int level;
+
+    PipelineRules(int level) {
+        this.level = level;
+    }
+
+    /** Returns the newest generation that a feature level allows. */
+    public static PipelineRules at(int featureLevel) {
+        int newest = ALL.size() - 1;
+        while (ALL.get(newest).level > featureLevel) {
+            newest--;
+        }
+        return ALL.get(newest);
+    }
 
     /** Tells whether the entries and snapshot parts of a generation may be written. */
     public boolean isAtLeast(PipelineRules generation) {

@@ -10,7 +10,6 @@ import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageRun;
-import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -182,11 +181,6 @@ public final class InstanceView {
     /** Tells whether {@link #root} lacks the value of the event. */
     public boolean isTruncated() {
         return instance.isTruncated();
-    }
-
-    /** Returns the positions of the stages that may still run. */
-    public BitSet stagesLeft() {
-        return PackedInstance.stagesLeft(instance);
     }
 
     /** Returns the heap for the lists, as a measure of the work to read or change the stages. */

@@ -392,11 +392,6 @@ public final class PipelineView {
         return views(new InstanceOffsets(pipeline.instances, parkedOnly).up(from, Long.MAX_VALUE));
     }
 
-    /** Returns the instances up to an offset, the newest first. */
-    public Stream<InstanceView> instancesDownFrom(long offset, boolean parkedOnly) {
-        return views(new InstanceOffsets(pipeline.instances, parkedOnly).down(offset));
-    }
-
     private Stream<InstanceView> views(LongStream offsets) {
         return offsets.mapToObj(offset -> new InstanceView(pipeline.instances.require(offset)));
     }

@@ -11,6 +11,7 @@ import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -38,7 +39,8 @@ class VoterChangesTest {
                             1,
                             0,
                             NodeState.UP,
-                            NodeMode.ACTIVE));
+                            NodeMode.ACTIVE,
+                            Collections.emptySortedMap()));
             MemberRole role = id < 4 ? MemberRole.VOTER : MemberRole.LISTENER;
             members.add(new ControllerMember(node, "", role, id == 1, 0));
         }

@@ -10,6 +10,7 @@ import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeState;
 import io.hadron.core.model.NodeVersions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -251,7 +252,8 @@ class VoterPolicyTest {
                         1,
                         0,
                         NodeState.UP,
-                        NodeMode.ACTIVE));
+                        NodeMode.ACTIVE,
+                        Collections.emptySortedMap()));
         members.add(new ControllerMember(new NodeId(id), "host" + id + ":1", role, id == 1, 0));
     }
 

@@ -37,6 +37,11 @@ final class Groups {
                 established,
                 List.of(),
                 List.of(),
+                List.of(),
+                List.of(),
+                null,
+                0,
+                null,
                 List.of());
     }
 

@@ -20,6 +20,7 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.state.AccessState;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.PasswordHash;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SessionOwner;
 import io.hadron.core.model.TokenInfo;
 import java.util.ArrayList;
@@ -90,7 +91,8 @@ class AccessPropertiesTest {
                                     List.of(role),
                                     "node",
                                     random.nextBoolean() ? 0 : now + HOUR,
-                                    now)
+                                    now,
+                                    ScramVerifier.NONE)
                             : cluster.revoke(id, name);
             case 2, 3 -> {
                 if (access.user(name) == null) {

@@ -24,6 +24,7 @@ import io.hadron.core.model.PasswordHash;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SessionOwner;
 import io.hadron.core.model.TokenHash;
 import io.hadron.core.model.TokenInfo;
@@ -114,7 +115,14 @@ final class AccessScene {
     }
 
     static CreateToken token(String name, long secret, long expiresMs) {
-        return new CreateToken(name, hash(secret), VIEWER, TokenInfo.ANONYMOUS, expiresMs, NOW);
+        return new CreateToken(
+                name,
+                hash(secret),
+                VIEWER,
+                TokenInfo.ANONYMOUS,
+                expiresMs,
+                NOW,
+                ScramVerifier.NONE);
     }
 
     static CreateUser user(String requestId, String name) {

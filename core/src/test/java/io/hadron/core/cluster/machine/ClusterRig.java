@@ -86,6 +86,7 @@ public final class ClusterRig {
                         node.session() + 1,
                         node.incarnation() + raise,
                         onlyUnsynced,
+                        false,
                         2_000));
     }
 

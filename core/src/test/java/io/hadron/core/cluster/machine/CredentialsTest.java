@@ -28,6 +28,7 @@ import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.AccessState;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.ScramVerifier;
 import io.hadron.core.model.SessionInfo;
 import io.hadron.core.model.SessionOwner;
 import io.hadron.core.model.TokenHash;
@@ -196,10 +197,19 @@ class CredentialsTest {
         cluster.run(Wishes.apply("", role("billing", 1)));
         assertThat(
                         cluster.scene.run(
-                                new CreateToken("ci", hash(1), List.of("biling"), "node", 0, NOW)))
+                                new CreateToken(
+                                        "ci",
+                                        hash(1),
+                                        List.of("biling"),
+                                        "node",
+                                        0,
+                                        NOW,
+                                        ScramVerifier.NONE)))
                 .asString()
                 .contains("did you mean 'billing'?");
-        cluster.run(new CreateToken("ci", hash(1), List.of("billing"), "node", 0, NOW));
+        cluster.run(
+                new CreateToken(
+                        "ci", hash(1), List.of("billing"), "node", 0, NOW, ScramVerifier.NONE));
         cluster.refuses(Wishes.delete("", "Role/billing"), ProblemCode.IN_USE);
         cluster.run(cluster.revoke("", "ci"), Wishes.delete("", "Role/billing"));
     }

@@ -191,6 +191,11 @@ class ForceRecoveryTest {
                                         List.of(node(1), node(3)),
                                         learners,
                                         List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        null,
+                                        0,
+                                        null,
                                         List.of()))
                         : entry);
         return MetadataState.load(entries, rig.scene.state.version());

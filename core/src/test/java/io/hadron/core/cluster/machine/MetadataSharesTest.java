@@ -200,7 +200,11 @@ class MetadataSharesTest {
         }
         var times =
                 new ScheduleSpec(
-                        new Cron("0 0 1 1 0", 1, 1, 2, 2, 1), "UTC", new ObjectName("s"), "tick");
+                        new Cron("0 0 1 1 0", 1, 1, 2, 2, 1),
+                        "UTC",
+                        new ObjectName("s"),
+                        "tick",
+                        false);
         WorkSpec account = WorkSpec.of(Kind.ACCOUNT).with("settings.a", "x".repeat(4_000));
         return Wishes.apply(
                 "",

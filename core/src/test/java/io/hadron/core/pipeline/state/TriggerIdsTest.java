@@ -16,7 +16,7 @@ class TriggerIdsTest {
     private final TriggerIds ids = new TriggerIds(Rows.none());
 
     private static boolean add(TriggerIds to, long key, long id, long atMs) {
-        return to.add(new InputEvent(0, 1, 0, 0, false, 0, key, id), atMs, 3_200);
+        return to.add(new InputEvent(0, 1, 0, 0, false, 0, key, id, null), atMs, 3_200);
     }
 
     @Test
@@ -58,7 +58,10 @@ class TriggerIdsTest {
     @Test
     void keysThatMoreOrOtherPartitionsWouldMoveAreNoticed() {
         for (int hash : new int[] {1, 13, 7}) {
-            ids.add(new InputEvent(0, InputEvent.hash(hash, 0), 0, 0, false, 0, 0, hash), 0, 1);
+            ids.add(
+                    new InputEvent(0, InputEvent.hash(hash, 0), 0, 0, false, 0, 0, hash, null),
+                    0,
+                    1);
         }
         assertThat(
                         List.of(

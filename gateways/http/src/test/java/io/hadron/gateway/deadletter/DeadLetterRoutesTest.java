@@ -207,7 +207,8 @@ class DeadLetterRoutesTest {
                 DeadLetterOperations.redrive(
                                 new DirectCall(node.client(), TestNode.PATIENCE, ZoneOffset.UTC),
                                 new LetterOwner(false, shop, "billing", "orders", "dead"),
-                                new RedriveOrder(null, Long.MAX_VALUE, List.of(), null, cursor),
+                                new RedriveOrder(
+                                        null, Long.MAX_VALUE, List.of(), null, cursor, false),
                                 new Allowance(
                                         Deadline.after(Duration.ZERO),
                                         Allowance.unlimited().memory()),

@@ -116,7 +116,7 @@ class TimesAndSizesTest {
                             new QuietCall(NODE.hadron(), PATIENCE, ZoneOffset.UTC),
                             new LetterOwner(
                                     false, "default", topic.name(), topic.name(), letters.name()),
-                            new RedriveOrder(null, 1, List.of(), null, ""),
+                            new RedriveOrder(null, 1, List.of(), null, "", false),
                             Allowance.unlimited());
 
             assertThat(read(topic, 2))
@@ -279,7 +279,12 @@ class TimesAndSizesTest {
                                         topic.name(),
                                         letters.name()),
                                 new RedriveOrder(
-                                        asNewRecord ? topic.name() : null, 1, List.of(), null, ""),
+                                        asNewRecord ? topic.name() : null,
+                                        1,
+                                        List.of(),
+                                        null,
+                                        "",
+                                        false),
                                 Allowance.unlimited());
                 until(whole::get);
             }

@@ -48,11 +48,6 @@ final class ChangeRule {
     private final List<String> watched;
     private final byte[] withoutWatched;
 
-    /** Without names in {@code changed}, each newer revision is a change. */
-    ChangeRule(String id, String revision, RevisionFormat format, String changed) {
-        this(id, revision, format, changed, "");
-    }
-
     /** With a pattern in {@code timeFormat}, revisions are times of that form. */
     ChangeRule(
             String id, String revision, RevisionFormat format, String changed, String timeFormat) {

@@ -31,10 +31,6 @@ public final class Secrets {
     private final List<Path> ownFiles;
     private final List<String> ownSecrets;
 
-    public Secrets(@Nullable Path folder, Scrubber scrubber) {
-        this(folder, scrubber, List.of(), List.of());
-    }
-
     /**
      * No Account gets the worker's own files and secrets, which are often mounted in the same
      * folder.

@@ -40,11 +40,6 @@ final class Lines implements AutoCloseable {
 
     private int limit;
 
-    /** All connections share the room, which counts bytes. */
-    Lines(Semaphore room, Consumer<byte[]> lines, Consumer<String> drops) {
-        this(Framing.AUTO, room, lines, drops);
-    }
-
     Lines(Framing framing, Semaphore room, Consumer<byte[]> lines, Consumer<String> drops) {
         this.framing = framing;
         this.room = room;

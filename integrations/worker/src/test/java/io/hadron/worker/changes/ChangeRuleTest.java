@@ -16,7 +16,7 @@ class ChangeRuleTest {
     }
 
     private static Verdict judge(RevisionFormat format, String last, String next) throws Exception {
-        ChangeRule rule = new ChangeRule("id", "r", format, "");
+        ChangeRule rule = new ChangeRule("id", "r", format, "", "");
         return rule.judge(
                 rule.rowOf(json("{'id':1,'r':" + last + "}")),
                 rule.rowOf(json("{'id':1,'r':" + next + "}")));
@@ -53,7 +53,7 @@ class ChangeRuleTest {
 
     @Test
     void orderOfFieldsAndSpellingOfNumbersAreNoChange() throws Exception {
-        ChangeRule rule = new ChangeRule("id", "r", RevisionFormat.NUMBER, "a.b, c");
+        ChangeRule rule = new ChangeRule("id", "r", RevisionFormat.NUMBER, "a.b, c", "");
         byte[] last = rule.rowOf(json("{'id':1,'r':1,'a':{'b':{'x':1,'y':[2]}}}"));
         assertThat(
                         rule.judge(
@@ -74,7 +74,7 @@ class ChangeRuleTest {
 
     @Test
     void recordsWithoutAnIdOrARevisionAreUnreadable() {
-        ChangeRule rule = new ChangeRule("id", "r", RevisionFormat.NUMBER, "");
+        ChangeRule rule = new ChangeRule("id", "r", RevisionFormat.NUMBER, "", "");
         for (String bad :
                 List.of(
                         "",

@@ -162,7 +162,7 @@ class ChangesTasksTest {
         ChangeFilter filter =
                 new ChangeFilter(
                         turn,
-                        new ChangeRule("sku", "rev", RevisionFormat.VERSION, "prize"),
+                        new ChangeRule("sku", "rev", RevisionFormat.VERSION, "prize", ""),
                         new Rows(),
                         1);
         assertThatThrownBy(() -> tenant.records("raw").forEach(filter::add))

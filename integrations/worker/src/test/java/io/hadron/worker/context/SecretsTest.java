@@ -19,7 +19,7 @@ class SecretsTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void eachUseReadsTheFileAsItWasSaved(String charset, @TempDir Path folder) throws IOException {
-        Secrets secrets = new Secrets(folder, new Scrubber());
+        Secrets secrets = new Secrets(folder, new Scrubber(), List.of(), List.of());
         for (String secret : List.of("pässword", "line 1\nline 2")) {
             Files.writeString(
                     folder.resolve("key"),
@@ -36,7 +36,7 @@ class SecretsTest {
         Files.createSymbolicLink(
                 folder.resolve("in"), Files.writeString(folder.resolve("..data"), "yes"));
         Files.createSymbolicLink(folder.resolve("out"), outside);
-        Secrets secrets = new Secrets(folder, new Scrubber());
+        Secrets secrets = new Secrets(folder, new Scrubber(), List.of(), List.of());
         assertThat(secrets.read("in")).isEqualTo("yes");
         for (String name : List.of("out", "../other", "../missing", outside.toString())) {
             assertThatThrownBy(() -> secrets.read(name))
@@ -49,12 +49,13 @@ class SecretsTest {
     void unusableFilesNameTheCause(@TempDir Path folder) throws IOException {
         Files.write(folder.resolve("binary"), new byte[] {-1, -1});
         Files.writeString(folder.resolve("empty"), "\n");
-        Secrets secrets = new Secrets(folder, new Scrubber());
+        Secrets secrets = new Secrets(folder, new Scrubber(), List.of(), List.of());
         assertThatThrownBy(() -> secrets.read("binary")).hasMessageContaining("is not text");
         assertThatThrownBy(() -> secrets.read("empty"))
                 .isNotInstanceOf(Fatal.class)
                 .hasMessageContaining("is empty");
-        assertThatThrownBy(() -> new Secrets(null, new Scrubber()).read("key"))
+        assertThatThrownBy(
+                        () -> new Secrets(null, new Scrubber(), List.of(), List.of()).read("key"))
                 .hasMessageContaining("--secrets DIR");
     }
 }

@@ -164,8 +164,12 @@ class ListenersTest {
         List<Integer> lengths = new ArrayList<>();
         List<String> drops = new ArrayList<>();
         byte[] bytes = ("x".repeat(20_000) + "\nshort\n").getBytes(UTF_8);
-        try (Lines hoarder = new Lines(room, line -> lengths.add(line.length), drops::add);
-                Lines other = new Lines(room, line -> lengths.add(line.length), drops::add)) {
+        try (Lines hoarder =
+                        new Lines(
+                                Framing.AUTO, room, line -> lengths.add(line.length), drops::add);
+                Lines other =
+                        new Lines(
+                                Framing.AUTO, room, line -> lengths.add(line.length), drops::add)) {
             hoarder.add(bytes, 20_000, 1 << 20);
             other.add(bytes, bytes.length, 1 << 20);
         }

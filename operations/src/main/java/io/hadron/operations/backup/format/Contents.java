@@ -22,14 +22,6 @@ public record Contents(
         attachments = List.copyOf(attachments);
     }
 
-    public Contents(
-            List<String> selection,
-            List<SavedDocument> documents,
-            List<SavedStream> streams,
-            List<SavedProgress> progress) {
-        this(selection, documents, streams, progress, List.of());
-    }
-
     public Contents with(Attachment more) {
         return new Contents(
                 selection,

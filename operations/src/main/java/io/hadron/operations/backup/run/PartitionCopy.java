@@ -64,7 +64,7 @@ final class PartitionCopy {
     }
 
     CopyRequest request(long until) {
-        return new CopyRequest(stream.id(), index, proof, proof.end(), until, true);
+        return new CopyRequest(stream.id(), index, proof, proof.end(), until, true, false, true);
     }
 
     void write(CopiedPart part, PartitionEnd end, long until, PointWriter writer) {

@@ -157,6 +157,7 @@ class DamagedBackupTest {
                                         List.of("x".repeat(9 << 20)),
                                         List.of(),
                                         List.of(),
+                                        List.of(),
                                         List.of())));
         assertThatThrownBy(() -> ContentsCodec.decode("f", bytes, 1 << 20))
                 .hasMessageContaining("f has more than 1.0 MiB");

@@ -75,6 +75,7 @@ final class Points {
                             List.of(
                                     new SavedStream(
                                             "shop/orders", STREAM, 1024, records.apply(writer))),
+                            List.of(),
                             List.of());
             parent =
                     new SavedPoint(

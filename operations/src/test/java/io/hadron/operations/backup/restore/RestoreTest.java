@@ -315,6 +315,7 @@ class RestoreTest {
                                             "spec: {stream: orders, mirror: true}",
                                             false)),
                             List.of(new SavedStream(ORDERS, 1, 2048, List.of(expired, expired))),
+                            List.of(),
                             List.of()),
                     Coverage.UNKNOWN);
         }

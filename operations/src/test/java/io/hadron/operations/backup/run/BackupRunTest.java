@@ -161,7 +161,7 @@ class BackupRunTest {
                             _ -> {});
             round.add(
                     copy,
-                    new PartitionEnd(laterTerm, 0, end, OffsetRanges.empty(), 0, Marks.NONE),
+                    new PartitionEnd(laterTerm, 0, end, OffsetRanges.empty(), 0, Marks.NONE, 0),
                     end);
             assertThatThrownBy(round::run).hasMessageContaining("a former leader");
             assertThat(copy.settledEnd()).isZero();

@@ -25,7 +25,9 @@ class ScheduleStartTimeTest {
     @Test
     void onlySchedulesNeedTheTimeOfTheMajority() throws RequestFailure {
         QualifiedName name = QualifiedName.of("default", "s");
-        var spec = new ScheduleSpec(new Cron("0 0 1 1 0", 1, 1, 2, 2, 1), "UTC", name.name(), "t");
+        var spec =
+                new ScheduleSpec(
+                        new Cron("0 0 1 1 0", 1, 1, 2, 2, 1), "UTC", name.name(), "t", false);
         var schedule = applied(new DesiredObject(name, Labels.NONE, spec, Origin.NONE));
         ScheduleStartTime fast = new ScheduleStartTime(() -> OptionalLong.of(60_000));
         ScheduleStartTime unsure = new ScheduleStartTime(OptionalLong::empty);

@@ -10,6 +10,7 @@ import io.hadron.history.Observation.Sought;
 import io.hadron.history.Span;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.MemberLink;
+import java.util.List;
 import java.util.function.Function;
 
 /** An operator who pauses and resumes a consumer group and, in some runs, seeks it. */
@@ -67,7 +68,7 @@ public final class SimOperator {
         int back = surroundings.dice().between(0, 60);
         operate(stream -> {
             long offset = Math.max(stream.firstOffset(), stream.log().committedEnd() - back);
-            return new ConsumerInput.Seek(group, offset);
+            return new ConsumerInput.Seek(group, offset, true, List.of());
         });
         // Messages are delayed by less than this timeout, so the seek cannot take effect later.
         surroundings

@@ -31,6 +31,7 @@ import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.Timestamps;
 import io.hadron.simulation.sabotage.GroupIds;
 import java.time.Duration;
 import java.util.List;
@@ -174,7 +175,11 @@ final class Founding {
                         replicas,
                         Retention.UNLIMITED,
                         StreamSpec.DEFAULT_MAX_RECORD_SIZE,
-                        new Dedupe(ids, Dedupe.DEFAULT.horizon(), Dedupe.DEFAULT.maxIds()));
+                        new Dedupe(ids, Dedupe.DEFAULT.horizon(), Dedupe.DEFAULT.maxIds()),
+                        null,
+                        null,
+                        Timestamps.PRODUCER,
+                        false);
         var delivery =
                 new DeliveryPolicy(
                         20,

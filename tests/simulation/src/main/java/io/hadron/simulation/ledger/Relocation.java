@@ -184,7 +184,7 @@ final class Relocation {
         boolean forced = kind == Disaster.FORCED_PROMOTION;
         if (!scene.apply(
                 new MirrorCommand.Promote(
-                        List.of(new MirrorCommand.Promoted(scene.stream(input).id())),
+                        List.of(new MirrorCommand.Promoted(scene.stream(input).id(), 0, List.of())),
                         forced,
                         0))) {
             throw new IllegalStateException("the promotion of " + input + " was refused");

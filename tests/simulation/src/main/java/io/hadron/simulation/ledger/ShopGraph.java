@@ -196,7 +196,7 @@ final class ShopGraph {
             case 3 -> list(number, before);
             case 4 -> {
                 Draft sleep = add("sleep" + number, before);
-                sleep.await = new StageSpec.Await(List.of(), Duration.ofMillis(150));
+                sleep.await = new StageSpec.Await(List.of(), Duration.ofMillis(150), false);
                 yield sleep;
             }
             default -> await(number, before, type);

@@ -81,7 +81,7 @@ public final class Scene extends RunScene {
     }
 
     void promote(QualifiedName mirror, boolean forced) {
-        var promoted = new MirrorCommand.Promoted(stream(mirror).id());
+        var promoted = new MirrorCommand.Promoted(stream(mirror).id(), 0, List.of());
         if (!apply(new MirrorCommand.Promote(List.of(promoted), forced, 0))) {
             throw new IllegalStateException("the promotion of " + mirror + " was refused");
         }

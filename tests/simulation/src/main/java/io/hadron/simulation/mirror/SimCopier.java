@@ -278,7 +278,8 @@ final class SimCopier {
                                         header.getNext(),
                                         header.getCommittedEnd(),
                                         0,
-                                        header.getNeverWritten()));
+                                        header.getNeverWritten(),
+                                        ""));
                     });
         }
 

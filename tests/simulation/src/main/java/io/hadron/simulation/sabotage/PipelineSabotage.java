@@ -21,6 +21,7 @@ import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.PipelineStep;
 import io.hadron.core.pipeline.state.OutputLane;
+import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
@@ -186,10 +187,11 @@ public final class PipelineSabotage {
     private void hideReady(Led led) {
         List<ConnectedWorker> absent = new ArrayList<>();
         for (PipelineView.Stage stage : led.view.stages()) {
-            var join = new PipelineInput.WorkerJoined(led.id, stage.name(), "nobody", 100);
+            var join = new PipelineInput.WorkerJoined(led.id, stage.name(), "nobody", 100, false);
             absent.add(((PipelineOutcome.Joined) step(led, join).outcome()).worker());
         }
-        for (PipelineEffect effect : step(led, new PipelineInput.OfferTasks(1_000)).effects()) {
+        for (PipelineEffect effect :
+                step(led, new PipelineInput.OfferTasks(1_000, ListHeapBudget.ANY)).effects()) {
             if (effect instanceof PipelineEffect.SendTasks(List<AssignedTask> tasks)) {
                 for (AssignedTask task : tasks) {
                     step(

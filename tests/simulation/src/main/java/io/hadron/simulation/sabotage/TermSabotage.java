@@ -75,7 +75,12 @@ public record TermSabotage(PlantedBug bug, NodeId self) {
                         base,
                         group.learners(),
                         group.caughtUp(),
-                        group.leaving())
+                        group.leaving(),
+                        List.of(),
+                        null,
+                        0,
+                        null,
+                        List.of())
                 .withTier(group.tier());
     }
 }

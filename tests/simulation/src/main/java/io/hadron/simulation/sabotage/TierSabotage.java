@@ -123,7 +123,9 @@ public final class TierSabotage {
         long lowMark = consumers.partition().log().lowMark();
         if (status != null && status.progress().head() < lowMark) {
             GroupOperations.change(
-                    consumers, new ConsumerInput.Seek(group, lowMark), Reply.of(_ -> {}, _ -> {}));
+                    consumers,
+                    new ConsumerInput.Seek(group, lowMark, true, List.of()),
+                    Reply.of(_ -> {}, _ -> {}));
         }
     }
 

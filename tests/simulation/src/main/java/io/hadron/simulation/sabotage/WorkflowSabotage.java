@@ -81,14 +81,16 @@ public final class WorkflowSabotage {
             case ONLY_FIRST_FAILURE_CALLS -> onFailure = onFailure.stream().limit(1).toList();
             case SLEEP_CUT_SHORT -> {
                 if (await != null && await.types().isEmpty()) {
-                    await = new StageSpec.Await(List.of(), StageSpec.MIN_TIMEOUT);
+                    await = new StageSpec.Await(List.of(), StageSpec.MIN_TIMEOUT, false);
                 }
             }
             case ONLY_FIRST_TYPE_AWAITED -> {
                 if (await != null) {
                     await =
                             new StageSpec.Await(
-                                    await.types().stream().limit(1).toList(), await.timeout());
+                                    await.types().stream().limit(1).toList(),
+                                    await.timeout(),
+                                    false);
                 }
             }
             default -> {}

@@ -38,7 +38,7 @@ final class ModelSchedule {
         return new DesiredObject(
                 SchedulePlan.STREAM.sibling(new ObjectName(name)),
                 Labels.NONE,
-                new ScheduleSpec(cron, zone, SchedulePlan.STREAM.name(), name),
+                new ScheduleSpec(cron, zone, SchedulePlan.STREAM.name(), name, false),
                 Origin.NONE);
     }
 

@@ -136,8 +136,8 @@ final class Graphs {
     private StageSpec.Await await() {
         Duration limit = Duration.ofMillis(dice.between(100, 900));
         return dice.chance(0.2)
-                ? new StageSpec.Await(List.of(), limit)
-                : new StageSpec.Await(dice.pick(AWAITED), dice.chance(0.6) ? limit : null);
+                ? new StageSpec.Await(List.of(), limit, false)
+                : new StageSpec.Await(dice.pick(AWAITED), dice.chance(0.6) ? limit : null, false);
     }
 
     private List<StageSpec.Output> outputs() {

@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.state.planted;
 
 import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.pipeline.model.PipelineRules;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +11,6 @@ public final class LeakyState {
     public long head;
 
     public PipelineInput decide() {
-        return new PipelineInput.Upgrade();
+        return new PipelineInput.RaiseRules(PipelineRules.DELAYS);
     }
 }
